@@ -364,6 +364,7 @@ public final class StoreServer implements AutoCloseable {
         membership.compareClocks(log.clock);
         var upgrade = membership.upgradeFormat(events.counts(), log.proposals, log.clock);
         factory.join(upgrade);
+        stored.leases.join(upgrade);
         return new ServiceStage(services, membership, upgrade);
     }
 

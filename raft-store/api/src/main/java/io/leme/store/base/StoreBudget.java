@@ -55,6 +55,11 @@ public record StoreBudget(long totalBytes) {
         return part(16, 4, 256);
     }
 
+    /// For the keys and values that the commands of one log entry return.
+    public long resultBytes() {
+        return part(4, 32, 256);
+    }
+
     /// For the cached keys of long ranges.
     public long keyListBytes() {
         return part(32, 2, 128);

@@ -101,6 +101,11 @@ public enum StoreError {
     NO_LEADER(UNAVAILABLE, NOT_NOW, "no leader"),
     STOPPED(UNAVAILABLE, NOT_NOW, "server stopped"),
     TIMEOUT(UNAVAILABLE, UNKNOWN_OUTCOME, "request timed out"),
+    /// Not in etcd, which allocates the memory that it needs.
+    RESULT_TOO_LARGE(
+            UNKNOWN,
+            UNKNOWN_OUTCOME,
+            "the request was carried out, but there is no memory for its response"),
     TIMEOUT_LEADER_FAILED(
             UNAVAILABLE,
             UNKNOWN_OUTCOME,

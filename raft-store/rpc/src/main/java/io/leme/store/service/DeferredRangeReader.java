@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /// answers.
 ///
 /// @param lane runs the reads, queued as requests of the transaction's caller
-/// @param largeLane repeats, without a limit, a read that exceeds `largeBytes`, because the result
-///   of a committed write cannot be refused
+/// @param largeLane repeats, with the highest limit, a read that exceeds `largeBytes`, because a
+///   committed write cannot be refused
 record DeferredRangeReader(
         Proposer proposer,
         Supplier<HistoryHold> holds,
@@ -45,7 +45,11 @@ record DeferredRangeReader(
                 .exceptionallyCompose(failure ->
                         isTooLarge(failure)
                                 ? submit(
-                                        largeLane, () -> hold.complete(applied, MemoryLimit.none()))
+                                        largeLane,
+                                        () ->
+                                                hold.complete(
+                                                        applied,
+                                                        new MemoryLimit(MemoryLimit.RESULT_BYTES)))
                                 : CompletableFuture.failedFuture(failure))
                 .exceptionallyCompose(DeferredRangeReader::unanswered);
     }
@@ -68,6 +72,7 @@ record DeferredRangeReader(
         if (!(StoreErrorException.causeOf(failure) instanceof StoreErrorException)) {
             LOG.error("cannot read the ranges of a committed transaction", failure);
         }
-        return StoreError.TIMEOUT.failedFuture();
+        return (isTooLarge(failure) ? StoreError.RESULT_TOO_LARGE : StoreError.TIMEOUT)
+                .failedFuture();
     }
 }

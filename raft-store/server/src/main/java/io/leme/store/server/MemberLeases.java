@@ -3,6 +3,7 @@ package io.leme.store.server;
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.ExpireLease;
+import io.leme.store.command.Result;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.error.StoreError;
@@ -10,7 +11,12 @@ import io.leme.store.lease.LeaseClock;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.lease.PauseGrace;
 import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.txn.LargeDeletion;
+import io.leme.store.service.cluster.FormatUpgrade;
+import io.leme.store.storage.StateFormat;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Connects the lease clock of a member to its state, its log and its leadership.
 public final class MemberLeases implements Leadership.Listener {
@@ -33,6 +39,11 @@ public final class MemberLeases implements Leadership.Listener {
     /// While the cluster is a follower, only its source expires leases.
     private volatile boolean suspended;
 
+    private volatile @Nullable FormatUpgrade upgrade;
+
+    /// The latest check of a lease's size. Each waits for the one before, to keep their order.
+    private CompletableFuture<?> checked = CompletableFuture.completedFuture(null);
+
     /// Loads the leases of `state`, whose log must not be open yet.
     public MemberLeases(Applier state, Duration electionTimeout) {
         this.state = state;
@@ -41,7 +52,7 @@ public final class MemberLeases implements Leadership.Listener {
                         Ticker.SYSTEM,
                         electionTimeout,
                         () -> suspended || grace.isActive(),
-                        (id, term) -> proposer.propose(new ExpireLease(id, term)));
+                        this::proposeExpiry);
         load();
         followed();
     }
@@ -78,6 +89,39 @@ public final class MemberLeases implements Leadership.Listener {
                         expire(tasks);
                     }
                 });
+    }
+
+    /// Lets a lease of any size expire in one revision, if all members agree to the format for
+    /// that.
+    public void join(FormatUpgrade created) {
+        upgrade = created;
+    }
+
+    /// Apply can't refuse an expiry, so the format is raised before it. The timer thread reads no
+    /// storage.
+    private CompletableFuture<Result> proposeExpiry(long id, long term) {
+        var expiry = new ExpireLease(id, term);
+        FormatUpgrade formats = upgrade;
+        if (formats == null || state.format() >= StateFormat.LARGE_DELETIONS) {
+            return proposer.propose(expiry);
+        }
+        CompletableFuture<CompletableFuture<Result>> proposed =
+                checked.handleAsync(
+                        (_, _) ->
+                                isLarge(id)
+                                        ? formats.raiseTo(StateFormat.LARGE_DELETIONS)
+                                                .handle((_, _) -> expiry)
+                                                .thenCompose(proposer::propose)
+                                        : proposer.propose(expiry),
+                        Thread.ofVirtual().name("lease-size")::start);
+        checked = proposed;
+        return proposed.thenCompose(result -> result);
+    }
+
+    private boolean isLarge(long lease) {
+        try (ReadView view = state.open()) {
+            return LargeDeletion.isNeededFor(lease, view.rows());
+        }
     }
 
     private void expire(PeriodicTasks tasks) {

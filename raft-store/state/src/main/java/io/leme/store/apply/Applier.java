@@ -28,6 +28,7 @@ import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.CorruptionException;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.SplitBatch;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.VerificationProgress;
@@ -43,7 +44,7 @@ import java.util.function.Predicate;
 
 /// The state machine: applies log entries to the tables and publishes the results.
 ///
-/// Each entry is written in one batch: its commands run in order against a [IndexedBatch], data and
+/// Each entry takes effect at once: its commands run in order against a [IndexedBatch], data and
 /// applied index are written together, then the new state is published, and finally the
 /// [ApplyObserver] is called.
 ///
@@ -70,9 +71,7 @@ public final class Applier
     /// Guards the written data together with `position`, so that both belong to the same entry.
     private final Object writeLock = new Object();
 
-    /// Keeps checkpoints from copying a part of a [LargeDeletion].
-    private final Object checkpointLock = new Object();
-
+    private final PartWriter parts = new PartWriter(latest, backpressure, this::withhold);
     private volatile MemTableBackend backend;
     private volatile CompactionSweeper sweeper;
     private volatile StatePosition position;
@@ -130,7 +129,8 @@ public final class Applier
         // Set first, so that a reader of the new position also sees its origin.
         cluster = ClusterRows.of(backend);
         counter = KeyCounter.of(backend);
-        LargeDeletion.unfinished(backend).ifPresent(this::finish);
+        LargeDeletion.unfinished(backend).ifPresent(it -> parts.finish(backend, counter, it));
+        parts.endEntry();
         position = StatePosition.read(backend);
         admission.load(backend);
         synchronized (writeLock) {
@@ -166,30 +166,27 @@ public final class Applier
         observer.applying();
         FollowState before = admission.follow().state();
         sweeper.requireHealthy();
-        Batch batch = backend.newBatch();
-        boolean extended = LineageRow.extend(batch, lineage(), entry, bytes, revision());
+
         int entryBytes = bytes.remaining();
-        List<Envelope> envelopes = EntryExecutor.decode(entry, bytes);
+        List<Envelope> envelopes = EntryExecutor.decode(entry, bytes.duplicate());
         readAhead.load(envelopes, withPrevious, backend::snapshot);
-        var rows = new IndexedBatch(StateFormat.known(backend, format()), batch);
+        SplitBatch split = parts.newBatch(backend);
+        var rows = new IndexedBatch(StateFormat.known(backend, format()), split);
         var executor = new EntryExecutor(entry, admission, rows, latest, counter, timed(envelopes));
         executor.readPreviousValuesOf(withPrevious);
-
-        for (Envelope envelope : envelopes) {
-            executor.run(envelope, observer.executing(envelope));
-        }
-        StatePosition after = executor.finish();
-        counter.writeCounts(rows);
-        rows.seal();
-        LargeDeletion deletion = executor.largeDeletion();
-        if (deletion == null) {
-            write(after, batch);
-        } else {
-            writeInParts(after, batch, deletion);
-            executor.largeDeletionEnded(deletion.result(position.revision()));
-        }
-        if (extended || executor.changesCluster()) {
-            cluster = ClusterRows.of(backend);
+        try {
+            for (Envelope envelope : envelopes) {
+                executor.run(envelope, observer.executing(envelope));
+            }
+            StatePosition after = executor.finish();
+            Batch batch = split.lastPart();
+            boolean extended = LineageRow.extend(batch, lineage(), entry, bytes, revision());
+            write(after, batch, executor);
+            if (extended || executor.changesCluster()) {
+                cluster = ClusterRows.of(backend);
+            }
+        } finally {
+            parts.endEntry();
         }
 
         if (admission.follow().clearing()) {
@@ -207,20 +204,22 @@ public final class Applier
         backpressure.applied(entryBytes, backend);
     }
 
-    private void writeInParts(StatePosition begun, Batch batch, LargeDeletion deletion) {
-        synchronized (checkpointLock) {
-            synchronized (writeLock) {
-                withheld = true;
-            }
-            begun.writeTo(batch);
-            backend.write(batch);
-            finish(deletion);
+    private void withhold() {
+        synchronized (writeLock) {
+            withheld = true;
         }
-        write(StatePosition.read(backend), backend.newBatch());
     }
 
-    private void finish(LargeDeletion deletion) {
-        new LargeDeletionWriter(backend, latest, counter, backpressure).finish(deletion);
+    private void write(StatePosition after, Batch batch, EntryExecutor executor) {
+        LargeDeletion deletion = executor.largeDeletion();
+        if (deletion == null) {
+            write(after, batch);
+            return;
+        }
+        parts.begin(backend, after, batch);
+        parts.finish(backend, counter, deletion);
+        write(StatePosition.read(backend), backend.newBatch());
+        executor.largeDeletionEnded(deletion, position.revision());
     }
 
     /// The present position with the time of the next entry.
@@ -309,9 +308,7 @@ public final class Applier
 
     /// Writes a checkpoint without reading its tables, for a caller that only returns to it.
     public void checkpointUnverified(Path target) {
-        synchronized (checkpointLock) {
-            backend.checkpoint(target);
-        }
+        parts.checkpoint(backend, target);
     }
 
     /// Checks each file of the state once against its checksums. The check blocks no other call,

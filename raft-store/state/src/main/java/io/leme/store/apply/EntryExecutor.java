@@ -59,6 +59,7 @@ final class EntryExecutor {
     private final CommandAdmission admission;
     private final IndexedBatch rows;
     private final LeaseTable leases;
+    private final KeyCounter counter;
     private final KeySpaceWriter keys;
     private final List<Consumer<ApplyObserver>> notifications = new ArrayList<>();
     private final List<List<Result>> results = new ArrayList<>();
@@ -82,6 +83,7 @@ final class EntryExecutor {
         this.compactedBefore = before.compactRevision();
         this.admission = admission;
         this.rows = rows;
+        this.counter = counter;
         this.leases = new LeaseTable(rows);
         this.keys = new KeySpaceWriter(rows, latest, counter, leases, before);
     }
@@ -126,9 +128,9 @@ final class EntryExecutor {
         return keys.largeDeletion();
     }
 
-    void largeDeletionEnded(Result result) {
-        Objects.requireNonNull(largeDeletionResult).accept(result);
-        notifications.addFirst(ApplyObserver::skippedEvents);
+    void largeDeletionEnded(LargeDeletion deletion, long revision) {
+        Objects.requireNonNull(largeDeletionResult).accept(deletion.result(revision));
+        keys.changes().add(new RevisionEvents(revision, deletion.events()));
     }
 
     private Result run(Command command) {
@@ -267,7 +269,7 @@ final class EntryExecutor {
         return new Result.Done(keys.revision());
     }
 
-    /// Writes the last rows of the entry, and returns the position after it.
+    /// Seals the rows of the entry, and returns the position after it.
     StatePosition finish() {
         if (keys.compactRevision() != compactedBefore) {
             results.forEach(own -> own.replaceAll(keys::readCompactedRanges));
@@ -277,6 +279,8 @@ final class EntryExecutor {
             after = after.withTime(timeLimitMillis);
             TimeLimits.add(rows, after);
         }
+        counter.writeCounts(rows);
+        rows.seal();
         return after;
     }
 

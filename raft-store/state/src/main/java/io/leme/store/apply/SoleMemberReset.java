@@ -5,6 +5,7 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.SplitBatch;
 import java.util.Set;
 
 /// Makes one member the only one in a state that is not open, and removes all others for good
@@ -25,6 +26,7 @@ public record SoleMemberReset(MemberRecord self, Set<Long> founders) {
     /// @param entry above all entries of the old log
     /// @return the members afterwards
     public MemberRegistry run(Backend backend, LogPosition entry) {
+        SplitBatch.rollBack(backend);
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
         MemberTable.keepOnly(rows, self, founders);

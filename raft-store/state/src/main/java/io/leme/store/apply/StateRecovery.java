@@ -4,6 +4,7 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.CorruptionException;
+import io.leme.store.storage.SplitBatch;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.VerificationProgress;
 import io.leme.store.storage.files.StateDirectory;
@@ -33,6 +34,7 @@ final class StateRecovery {
             if (opened.sizeBytes() < backends.verifiedAtStartBytes()) {
                 opened.verify(VerificationProgress.NONE);
             }
+            SplitBatch.rollBack(opened);
             StateFormat.checkAndWrite(opened);
             return opened;
         } catch (RuntimeException failure) {
@@ -68,6 +70,7 @@ final class StateRecovery {
     /// The applied index of a state that is not open.
     static long appliedIn(Path state, BackendFactory backends) {
         try (Backend opened = backends.open(state)) {
+            SplitBatch.rollBack(opened);
             StateFormat.check(opened);
             return StatePosition.read(opened).appliedIndex();
         }

@@ -8,6 +8,7 @@ import io.leme.store.mvcc.txn.LargeDeletion;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.IndexedBatch;
+import io.leme.store.storage.SplitBatch;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 
@@ -44,6 +45,7 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
     ///
     /// @throws StorageException if it is the incomplete copy of a follower
     public void run(Backend backend) {
+        SplitBatch.rollBack(backend);
         if (!FollowRow.read(backend).isComplete()) {
             throw new StorageException("the state is a follower's incomplete copy of its source");
         }

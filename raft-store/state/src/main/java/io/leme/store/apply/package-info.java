@@ -6,8 +6,8 @@
 /// commands in order, and each command sees the effects of the previous ones. Alarms and
 /// permissions may refuse a command, which then changes nothing and returns an error. Data,
 /// revision and applied index are written in one batch, then the new state is published, and
-/// finally the [io.leme.store.apply.ApplyObserver] is called. Only a deletion that does not fit
-/// into memory takes further batches before it is published.
+/// finally the [io.leme.store.apply.ApplyObserver] is called. Only an entry that deletes or
+/// overwrites megabytes takes further batches before it is published.
 ///
 /// Invariants: an entry at or below the applied index is skipped, so replaying the log after a
 /// crash is harmless. Every failure other than a refused command (an entry that cannot be read,

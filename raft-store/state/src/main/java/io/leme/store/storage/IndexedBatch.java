@@ -38,6 +38,24 @@ public final class IndexedBatch implements Reader {
         this.batch = batch;
     }
 
+    /// Writes the rows so far to free their memory, if the batch is a [SplitBatch]. The changes of
+    /// [Table#META] stay, because one may be that of the format.
+    public void writePart() {
+        if (!(batch instanceof SplitBatch parts)) {
+            return;
+        }
+        changes.forEach((table, rows) -> {
+            if (table != Table.META) {
+                rows.forEach((key, change) -> {
+                    parts.replaces(table, key, written.get(table, key));
+                    seal(table, key, change.value);
+                });
+                rows.clear();
+            }
+        });
+        parts.writePart();
+    }
+
     /// Adds all changes to the batch. No changes may follow.
     public void seal() {
         changes.forEach(
@@ -60,8 +78,11 @@ public final class IndexedBatch implements Reader {
         changesOf(table).put(key, new Change(null));
     }
 
-    /// Puts a row that is not read before the batch is written.
+    /// Puts a new row that is not read before the batch is written.
     public void append(Table table, Bytes key, ByteSource value) {
+        if (batch instanceof SplitBatch parts) {
+            parts.replaces(table, key, null);
+        }
         batch.put(table, key, value);
     }
 

@@ -35,7 +35,10 @@ public final class StateFormat {
     /// The highest format that this release knows.
     public static final int LATEST = LARGE_DELETIONS;
 
-    private static final Bytes KEY = Bytes.utf8("format");
+    /// Stands in for the format while a [SplitBatch] is written. No release may use this number.
+    public static final int UNFINISHED = 127;
+
+    static final Bytes KEY = Bytes.utf8("format");
 
     private StateFormat() {}
 
@@ -100,7 +103,7 @@ public final class StateFormat {
         }
     }
 
-    private static Bytes row(long format) {
+    static Bytes row(long format) {
         var row = new ArrayOutput(Byte.BYTES);
         row.varint(format);
         return row.toBytes();

@@ -6,8 +6,10 @@ public final class UnknownFormatException extends RuntimeException {
 
     UnknownFormatException(long found) {
         super(
-                "the state has format %d, and this version of Leme knows formats up to %d"
-                        .formatted(found, StateFormat.LATEST));
+                found == StateFormat.UNFINISHED
+                        ? "the state is in the middle of a log entry: start its member"
+                        : "the state has format %d, and this version of Leme knows formats up to %d"
+                                .formatted(found, StateFormat.LATEST));
     }
 
     /// @param table the name of a table that only a later format has

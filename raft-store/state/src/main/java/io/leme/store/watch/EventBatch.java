@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class EventBatch {
     private static final int MAX_JOINED_BYTES = 16 << 10;
 
+    /// The objects around each further event.
+    private static final int FIELD_OVERHEAD = 96;
+
     private final List<EventField> fields;
     private final int bytes;
     private volatile byte @Nullable [] joined;
@@ -42,7 +45,7 @@ public final class EventBatch {
 
     /// The memory of the events, with the copy that [#join] may make while they are queued.
     public int retainedBytes() {
-        return isJoinable() ? 2 * bytes : bytes;
+        return (isJoinable() ? 2 * bytes : bytes) + FIELD_OVERHEAD * (fields.size() - 1);
     }
 
     /// Null unless the events were joined. Callers must not modify it.

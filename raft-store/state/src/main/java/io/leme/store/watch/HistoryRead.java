@@ -9,10 +9,14 @@ import io.leme.store.mvcc.revision.RevisionEvents;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /// Reads past events in one pass for any number of unsynced watchers. The pass ends after a bounded
@@ -21,10 +25,14 @@ import java.util.function.Predicate;
 ///
 /// Threads: [#run] runs outside of the hub's thread, and everything after it on that thread.
 final class HistoryRead {
+    /// The most references to the events of one revision that are held for different watchers.
+    static final int MAX_MATCHES = 250_000;
+
     /// etcd's bound on the revisions of one catch-up message.
     private static final int MESSAGE_REVISIONS = 1000;
 
     private static final int STEP_REVISIONS = 512;
+    private static final long NEVER = Long.MAX_VALUE;
 
     /// A step that has passed over fewer events is not worth a block of the index.
     private static final int MIN_BLOCK_EVENTS = 256;
@@ -127,7 +135,7 @@ final class HistoryRead {
     /// Continues with a revision that was applied during the read, if it is the next one. Otherwise
     /// watchers would be behind again after each read, as long as the store is written.
     void append(RevisionEvents revision) {
-        if (revision.revision() != next || isFull()) {
+        if (revision.revision() != next || revision.omitted() != null || isFull()) {
             return;
         }
         admitNear();
@@ -147,7 +155,8 @@ final class HistoryRead {
         Share share = shareOfWatcher.get(position);
         return share.compactRevision > 0
                 ? new Result.Compacted(share.compactRevision)
-                : new Result.Chunk(share.batch.pieces(), next, storeRevision);
+                : new Result.Chunk(
+                        share.batch.pieces(), Math.min(next, share.postponed), storeRevision);
     }
 
     private boolean isFull() {
@@ -236,7 +245,36 @@ final class HistoryRead {
         }
     }
 
+    /// Leaves a revision to later reads for the shares that would exceed [#MAX_MATCHES]. The first
+    /// one that needs it goes on. Those with equal selections are then one share.
+    private void postponeExcess(RevisionEvents revision) {
+        Map<List<Share>, int[]> events = new IdentityHashMap<>();
+        Consumer<List<Share>> count = same -> events.computeIfAbsent(same, _ -> new int[1])[0]++;
+        for (Event event : revision.events()) {
+            Optional.ofNullable(byKey.get(event.kv().key())).ifPresent(count);
+            byRange.visit(event.kv().key(), count);
+        }
+        long matches = 0;
+        for (Share share : new LinkedHashSet<>(shareOfWatcher)) {
+            int[] own = events.get(share.sameRange);
+            if (own == null
+                    || share.postponed != NEVER
+                    || share.request.from > revision.revision()) {
+                continue;
+            }
+            if (matches > 0 && matches + own[0] > MAX_MATCHES) {
+                share.postponed = revision.revision();
+            } else {
+                matches += own[0];
+            }
+        }
+        events.keySet().forEach(same -> same.removeIf(share -> share.postponed != NEVER));
+    }
+
     private void match(RevisionEvents revision) {
+        if (revision.events().size() * shares > MAX_MATCHES) {
+            postponeExcess(revision);
+        }
         for (Event event : revision.events()) {
             List<Share> matches = sharesOf(event.kv().key());
             if (!matches.isEmpty()) {
@@ -266,6 +304,7 @@ final class HistoryRead {
                 }
             }
             known.add(share);
+            share.sameRange = known;
         }
     }
 
@@ -324,6 +363,11 @@ final class HistoryRead {
     private final class Share {
         private final Request request;
         private final RevisionBatcher batch;
+        private List<Share> sameRange = List.of();
+
+        /// The first revision that is left to a later read.
+        private long postponed = NEVER;
+
         private long lastRevision;
         private int revisions;
 

@@ -2,10 +2,13 @@ package io.leme.store.watch;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Synced watchers by key and range, so that an event visits only the watchers that it matches.
@@ -94,6 +97,21 @@ final class SyncedWatcherIndex {
         } else {
             byRange.remove(range);
         }
+    }
+
+    List<HubWatcher> watchersOf(Predicate<KeyInterval> ranges) {
+        List<HubWatcher> found = new ArrayList<>();
+        Consumer<WatcherGroup> collect =
+                group -> {
+                    if (ranges.test(group.selection.range())) {
+                        for (HubWatcher each = group.first; each != null; each = each.after) {
+                            found.add(each);
+                        }
+                    }
+                };
+        byKey.values().forEach(chain -> visitChain(chain, collect));
+        byRange.visitAll(chain -> visitChain(chain, collect));
+        return found;
     }
 
     /// Removes all watchers.

@@ -3,11 +3,11 @@ package io.leme.store.watch;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Usage;
-import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.revision.Event;
+import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.watch.WatchMessage.Canceled;
 import io.leme.store.watch.WatchMessage.Compacted;
@@ -70,7 +70,7 @@ public final class WatchHub implements AutoCloseable {
     private volatile int readers;
 
     private int readersInRound;
-    private int matchesInRound;
+    private long matchesInRound;
 
     /// The last revision that all synced watchers have received.
     private long delivered;
@@ -352,12 +352,27 @@ public final class WatchHub implements AutoCloseable {
                 flush();
             }
             if (revision.revision() > delivered) {
+                if (revision.omitted() != null) {
+                    endRound(touched);
+                    unsyncWatchersOf(revision.omitted(), revision.revision());
+                }
                 match(revision, touched);
                 history.delivered(revision);
                 delivered = revision.revision();
             }
         }
         endRound(touched);
+    }
+
+    private void unsyncWatchersOf(OmittedEvents events, long lastRevision) {
+        for (HubWatcher watcher : synced.watchersOf(events::mayOverlap)) {
+            if (watcher.next <= lastRevision) {
+                synced.remove(watcher);
+                unsync(
+                        watcher,
+                        Math.max(watcher.next, Math.max(events.firstRevision(), delivered + 1)));
+            }
+        }
     }
 
     private void endRound(List<WatcherGroup> touched) {
@@ -375,13 +390,12 @@ public final class WatchHub implements AutoCloseable {
 
     private void match(RevisionEvents revision, List<WatcherGroup> touched) {
         for (Event event : revision.events()) {
-            VersionedKeyValue kv = event.kv();
             EncodedEvent shared = new EncodedEvent(event);
             synced.visit(
-                    kv.key(),
+                    event.kv().key(),
                     group -> {
-                        matchesInRound++;
-                        if (group.add(revision, shared)) {
+                        if (group.add(
+                                revision, shared, ++matchesInRound <= HistoryRead.MAX_MATCHES)) {
                             touched.add(group);
                         }
                     });
@@ -403,7 +417,7 @@ public final class WatchHub implements AutoCloseable {
             }
             List<RevisionBatcher.Piece> pieces =
                     watcher.next <= first ? shared : group.piecesFrom(watcher.next, encoder);
-            if (group.lacksPrevious && !pieces.isEmpty()) {
+            if (group.incomplete && !pieces.isEmpty()) {
                 watcher.next = pieces.getFirst().first();
                 behind.add(watcher);
             } else if (!send(watcher, pieces)) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Queues messages for a client that is not ready to receive them. Events are accepted up to a
 /// limit. Responses to requests of the client are always accepted, because no further requests are
 /// read from a client whose queue is half full. Bytes that several watchers of the stream share are
-/// counted once. While a connection has used up its [QueuedEvents], only empty queues take events.
+/// counted once. While a connection has used up its [QueuedEvents], only ready clients get events.
 final class WatchSendQueue {
     static final long MOST_BYTES = 16L << 20;
     private static final int MESSAGE_OVERHEAD = 96;
@@ -96,7 +96,7 @@ final class WatchSendQueue {
     }
 
     private boolean lacksSharedMemory() {
-        return all.isFull() && !waiting.isEmpty();
+        return all.isFull() && !(waiting.isEmpty() && sink.isReady());
     }
 
     void flush() {

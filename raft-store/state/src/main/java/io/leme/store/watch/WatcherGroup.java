@@ -17,8 +17,8 @@ final class WatcherGroup {
     /// The head of the list of watchers, which are in the order of their arrival.
     @Nullable HubWatcher first;
 
-    /// Whether an event of the round lacks the previous value that the selection asks for.
-    boolean lacksPrevious;
+    /// Whether the round lacks an event, or a previous value that the selection asks for.
+    boolean incomplete;
 
     private @Nullable HubWatcher last;
     private List<Selected> round = List.of();
@@ -69,14 +69,19 @@ final class WatcherGroup {
     }
 
     /// Returns true for the first event of the round.
-    boolean add(RevisionEvents revision, EncodedEvent event) {
+    ///
+    /// @param hasRoom if not, only the first event of the revision is kept
+    boolean add(RevisionEvents revision, EncodedEvent event, boolean hasRoom) {
         if (!selection.accepts(event.event())) {
             return false;
         }
         if (round.isEmpty()) {
             round = new ArrayList<>();
+        } else if (!hasRoom && round.getLast().revision == revision.revision()) {
+            incomplete = true;
+            return false;
         }
-        lacksPrevious |=
+        incomplete |=
                 selection.withPrevious() && EncodedEvent.lacksPrevious(event.event(), revision);
         round.add(new Selected(revision.revision(), event));
         return round.size() == 1;
@@ -98,7 +103,7 @@ final class WatcherGroup {
     }
 
     void endRound() {
-        lacksPrevious = false;
+        incomplete = false;
         round = List.of();
     }
 }

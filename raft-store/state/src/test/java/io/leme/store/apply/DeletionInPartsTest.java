@@ -94,7 +94,7 @@ final class DeletionInPartsTest {
         assertThat(count(0)).isZero();
         assertThat(count(REVISION - 1)).isEqualTo(KEYS);
         assertThat(changedKeys()).hasSize(KEYS).isSorted();
-        assertThat(state.observer().calls).endsWith("skipped", "applied");
+        assertThat(state.observer().calls).endsWith("changed", "applied");
     }
 
     @Test
@@ -105,7 +105,7 @@ final class DeletionInPartsTest {
         assertThat(changedKeys()).hasSize(KEYS).isSorted();
         assertThat(state.leases()).isEmpty();
         assertThat(state.rows(Table.LEASE_KEYS)).isEmpty();
-        assertThat(state.observer().calls).endsWith("skipped", "revoked 5", "applied");
+        assertThat(state.observer().calls).endsWith("changed", "revoked 5", "applied");
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
+import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.watch.ScriptedStore.Change;
 import java.nio.charset.StandardCharsets;
@@ -169,6 +170,57 @@ class CatchUpTest {
                                     .map(each -> text(new TextEvents().encode(each, false)))
                                     .toList());
         }
+    }
+
+    @Test
+    void omittedEventsAreReadFromHistoryAndDisturbNoWatcherOfOtherKeys() {
+        stream.create(spec(key("/config"), 0));
+        stream.create(spec(prefix("/old/"), 0));
+        under.rest();
+        RevisionEvents large = under.store.commit(List.of(new Change("/old/a", Optional.of(""))));
+        var omitted = new OmittedEvents();
+        large.events().forEach(omitted::add);
+        under.hub.changed(List.of(new RevisionEvents(large.revision(), omitted)));
+        under.rest();
+        assertThat(under.hub.counts().unsynced()).isOne();
+        fill(1, 1, _ -> "/old/b", "");
+        fill(1, 1, _ -> "/config", "");
+        finish();
+
+        List<WatchMessage> messages = client.take();
+        assertThat(events(messages, 0)).containsExactly("PUT /config= @4");
+        assertThat(events(messages, 1)).containsExactly("PUT /old/a= @2", "PUT /old/b= @3");
+    }
+
+    @Test
+    void watchersThatResumeBeforeALargeRevisionShareItsEvents() {
+        fill(100, 1, _ -> "/other", "");
+        fill(1, 50_000, i -> "/jobs/" + i, "");
+        IntStream.range(0, 100).forEach(i -> stream.create(spec(prefix("/jobs/"), 2 + i)));
+        finish();
+
+        List<EventBatch> batches =
+                client.take().stream()
+                        .filter(WatchMessage.Events.class::isInstance)
+                        .map(message -> ((WatchMessage.Events) message).batch())
+                        .toList();
+        assertThat(batches).hasSize(100).allMatch(batch -> batch.fields().size() == 50_000);
+        assertThat(batches.stream().distinct().count()).isLessThan(10);
+    }
+
+    @Test
+    void syncedWatchersOfManyOverlappingRangesGetALargeRevisionFromHistory() {
+        for (int i = 0; i < 60; i++) {
+            stream.create(spec(new KeyInterval(Bytes.utf8("a" + i), Bytes.utf8("z")), 0));
+        }
+        under.rest();
+        fill(1, 5000, i -> "k" + i, "");
+        under.rest();
+        assertThat(under.hub.counts().unsynced()).isPositive();
+        finish();
+
+        List<WatchMessage> messages = client.take();
+        IntStream.range(0, 60).forEach(id -> assertThat(events(messages, id)).hasSize(5000));
     }
 
     private void finish() {

@@ -31,10 +31,13 @@ class WatchSendQueueTest {
     }
 
     @Test
-    void onlyAnEmptyQueueTakesEventsUntilMemoryReturns() {
+    void onlyAReadyClientGetsEventsUntilMemoryReturns() {
         first.add(events(2000));
 
+        assertThat(second.takesEvents()).isFalse();
+        client.setReady(true);
         assertThat(second.takesEvents()).isTrue();
+        client.setReady(false);
         second.add(events(10));
         assertThat(second.takesEvents()).isFalse();
         first.clear();

@@ -37,7 +37,10 @@ public final class AppliedCounters {
 
     public void count(List<RevisionEvents> revisions) {
         for (RevisionEvents revision : revisions) {
-            events.add(revision.events().size());
+            events.add(
+                    revision.omitted() == null
+                            ? revision.events().size()
+                            : revision.omitted().count());
             for (Event event : revision.events()) {
                 if (event.kind() == Event.Kind.PUT) {
                     putBytes.add(event.kv().key().length() + event.kv().value().length());

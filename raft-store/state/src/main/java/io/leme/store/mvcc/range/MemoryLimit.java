@@ -5,16 +5,17 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 
-/// Limits the memory that one command may take for stored data: for the versions that it overwrites
-/// or deletes, and for those that a transaction reads. A write holds all of them until its entry is
-/// written, on every member alike. Without a limit, one huge command could make all members run out
-/// of memory, and again each time when the log is replayed. So such a command is refused before its
-/// first change, unless it is a [io.leme.store.mvcc.txn.LargeDeletion].
+/// Limits the stored data of one command: the versions that it overwrites or deletes, and those
+/// that a transaction reads. A command above the limit is refused before its first change, unless
+/// it is a [io.leme.store.mvcc.txn.LargeDeletion].
 ///
 /// etcd has no such limit. All members must decide alike, so the limit does not depend on the heap
 /// size.
 public final class MemoryLimit {
     public static final long MAX_BYTES = 128L << 20;
+
+    /// What the writes of one entry may return on this member. It decides nothing in the state.
+    public static final long RESULT_BYTES = StoreBudget.ofHeap().resultBytes();
 
     private static final long LOCAL_READ_BYTES =
             Math.min(MAX_BYTES, 2 * StoreBudget.ofHeap().rangeBytes());

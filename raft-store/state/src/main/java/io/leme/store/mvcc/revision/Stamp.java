@@ -1,7 +1,6 @@
 package io.leme.store.mvcc.revision;
 
 import io.leme.store.command.Author;
-import java.util.List;
 
 /// When a revision was made, and by whom. Revisions have stamps from format 3 on.
 ///
@@ -23,15 +22,10 @@ public record Stamp(long revision, long timeMillis, Author author, long historyB
         return timeMillis - author.delayMillis() <= millis;
     }
 
-    /// What a revision adds to [#historyBytes].
-    public static long bytesOf(List<Event> events, Author author) {
-        long bytes = author.encoded().length();
-        for (Event event : events) {
-            bytes +=
-                    (long) EVENT_OVERHEAD_BYTES
-                            + event.kv().key().length()
-                            + event.kv().value().length();
-        }
-        return bytes;
+    /// What an event adds to [#historyBytes]. A revision also adds its encoded author.
+    public static long bytesOf(Event event) {
+        return (long) EVENT_OVERHEAD_BYTES
+                + event.kv().key().length()
+                + event.kv().value().length();
     }
 }

@@ -1,13 +1,14 @@
 package io.leme.store.mvcc.txn;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.lease.LeaseTable;
+import io.leme.store.lease.LeaseReader;
 import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
-import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -31,15 +32,36 @@ final class AttachedKeys implements AutoCloseable {
 
     /// Visits the keys from `from` on, until `visitor` returns false. It must not change `rows`.
     static void forEach(
-            IndexedBatch rows,
+            Reader rows,
             KeyReader keys,
             long lease,
             Bytes from,
             BiPredicate<Bytes, StoredVersion> visitor) {
         try (var attached = new AttachedKeys(rows, keys, lease)) {
-            new LeaseTable(rows)
+            new LeaseReader(rows)
                     .forEachKey(lease, from, key -> visitor.test(key, attached.read(key)));
         }
+    }
+
+    /// Visits the first keys, as far as they are within the [MemoryLimit].
+    ///
+    /// @return whether all keys are
+    static boolean forEachWithinLimit(
+            Reader rows, KeyReader keys, long lease, BiConsumer<Bytes, StoredVersion> visitor) {
+        var limit = new MemoryLimit();
+        forEach(
+                rows,
+                keys,
+                lease,
+                Bytes.EMPTY,
+                (key, version) -> {
+                    boolean fits = limit.tryAdd(MemoryLimit.ofChange(key, version.valueBytes()));
+                    if (fits) {
+                        visitor.accept(key, version);
+                    }
+                    return fits;
+                });
+        return limit.tryAdd(0);
     }
 
     private StoredVersion read(Bytes key) {

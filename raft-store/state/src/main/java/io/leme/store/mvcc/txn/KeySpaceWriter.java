@@ -21,6 +21,7 @@ import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
+import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.Stamp;
@@ -29,9 +30,7 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.StateFormat;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Function;
@@ -44,8 +43,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Used by the apply thread, with one object for each entry.
 public final class KeySpaceWriter {
-    /// At most this many keys of a lease are collected before all are known to fit into memory.
-    private static final int FEW_KEYS = 64;
+    /// Beyond this, the events of the further revisions of an entry are omitted.
+    private static final long MAX_EVENT_BYTES = 2 * Mutation.MAX_MEMORY_BYTES;
 
     private final IndexedBatch rows;
     private final LeaseTable leases;
@@ -60,7 +59,11 @@ public final class KeySpaceWriter {
     private long historyBytes;
     private Author author = Author.NONE;
     private long heldBytes;
+    private long unwrittenBytes;
+    private long eventBytes;
+    private long freeResultBytes = MemoryLimit.RESULT_BYTES;
     private @Nullable DeferredRanges deferred;
+    private @Nullable OmittedEvents laterEvents;
     private @Nullable LargeDeletion largeDeletion;
     private Predicate<Bytes> needsPrevious = _ -> true;
 
@@ -131,10 +134,26 @@ public final class KeySpaceWriter {
 
     /// Reads the deferred ranges that no view will show, because this entry has compacted them.
     public Result readCompactedRanges(Result result) {
-        return result.mapDeferredRanges(unread ->
-                unread.range().revision() < compactRevision
-                        ? unread.completedBy(new RangeQuery(keys, unread.range(), revision).run())
-                        : unread);
+        var limit = new MemoryLimit(freeResultBytes);
+        try {
+            return result.mapDeferredRanges(unread ->
+                    unread.range().revision() < compactRevision
+                            ? unread.completedBy(readWithin(limit, unread.range()))
+                            : unread);
+        } catch (StoreErrorException failure) {
+            if (failure.error() != StoreError.TOO_MUCH_AT_ONCE) {
+                throw failure;
+            }
+            return new Result.Rejected(StoreError.RESULT_TOO_LARGE);
+        }
+    }
+
+    private Result.Ranged readWithin(MemoryLimit limit, Range range) {
+        var query = new RangeQuery(keys, range, revision);
+        long bytes = range.countOnly() ? 0 : query.resultBytes();
+        limit.require(bytes);
+        freeResultBytes -= bytes;
+        return query.run();
     }
 
     /// The revisions made so far, in order.
@@ -149,7 +168,7 @@ public final class KeySpaceWriter {
         Mutation mutation = begin();
         Result result = new PutExecutor(keys, mutation).run(put);
         commit(mutation);
-        return result;
+        return answer(mutation, result);
     }
 
     public Result delete(DeleteRange delete) {
@@ -162,7 +181,7 @@ public final class KeySpaceWriter {
         Mutation mutation = begin();
         Result result = new DeleteRangeExecutor(keys, mutation).run(delete);
         commit(mutation);
-        return result;
+        return answer(mutation, result);
     }
 
     /// A transaction on many keys may return a [Result.DeferredRange] for any of its ranges.
@@ -184,7 +203,15 @@ public final class KeySpaceWriter {
                             : new OperationExecutor(keys, mutation).run(operation));
         }
         commit(mutation);
-        return path.result(revision, results);
+        return answer(mutation, path.result(revision, results));
+    }
+
+    private Result answer(Mutation mutation, Result result) {
+        if (!mutation.hasWholeResult()) {
+            return new Result.Rejected(StoreError.RESULT_TOO_LARGE);
+        }
+        freeResultBytes -= mutation.resultBytes();
+        return result;
     }
 
     private DeferredRanges deferred() {
@@ -241,7 +268,6 @@ public final class KeySpaceWriter {
     public void writePart(LargeDeletion deletion) {
         author = deletion.authorOfNextPart();
         Mutation mutation = begin();
-        mutation.readPreviousValuesOf(_ -> false);
         deletion.writePart(rows, keys, mutation);
         commit(mutation);
         revision = deletion.isDone() ? mutation.revisionSoFar() : storedRevision;
@@ -275,8 +301,19 @@ public final class KeySpaceWriter {
         if (!leases.exists(lease)) {
             throw new StoreErrorException(StoreError.LEASE_NOT_FOUND);
         }
-        Map<Bytes, StoredVersion> toDelete = new LinkedHashMap<>();
-        boolean complete = collectAttached(lease, FEW_KEYS, toDelete);
+        var first = new DeletionPart();
+        long[] count = {0};
+        boolean complete =
+                AttachedKeys.forEachWithinLimit(
+                        rows,
+                        keys,
+                        lease,
+                        (key, version) -> {
+                            count[0]++;
+                            if (first.hasRoom()) {
+                                first.add(key, version);
+                            }
+                        });
         if (!complete && allowsLargeDeletions()) {
             largeDeletion =
                     LargeDeletion.begin(
@@ -290,36 +327,20 @@ public final class KeySpaceWriter {
             return false;
         }
 
-        if (toDelete.size() == FEW_KEYS) {
-            var _ = collectAttached(lease, Integer.MAX_VALUE, toDelete);
-        }
         Mutation mutation = begin();
-        toDelete.forEach(mutation::delete);
+        DeletionPart part = first;
+        part.versions.forEach(mutation::delete);
+        while (mutation.nextSub() < count[0]) {
+            part =
+                    DeletionPart.ofLease(
+                            rows, keys, lease, part.lastKey(), count[0] - mutation.nextSub());
+            part.versions.forEach(mutation::delete);
+        }
         if (complete) {
             leases.remove(lease);
         }
         commit(mutation);
         return complete;
-    }
-
-    /// Collects up to `maxKeys` keys of a lease within the [MemoryLimit].
-    ///
-    /// @return whether all its keys are within that limit
-    private boolean collectAttached(long lease, int maxKeys, Map<Bytes, StoredVersion> target) {
-        MemoryLimit limit = new MemoryLimit();
-        AttachedKeys.forEach(
-                rows,
-                keys,
-                lease,
-                Bytes.EMPTY,
-                (key, version) -> {
-                    boolean fits = limit.tryAdd(MemoryLimit.ofChange(key, version.valueBytes()));
-                    if (fits && target.size() < maxKeys) {
-                        target.put(key, version);
-                    }
-                    return fits;
-                });
-        return limit.tryAdd(0);
     }
 
     /// Writes the events of another cluster. A revision may be too large for memory, so it may come
@@ -352,9 +373,11 @@ public final class KeySpaceWriter {
                 mutation.put(kv.key(), kv.value(), kv.lease(), current);
             }
         }
-        commit(mutation);
         if (firstSub > 0 || !complete) {
-            changes.removeLast();
+            heldBytes += mutation.heldBytes();
+            var _ = write(mutation);
+        } else {
+            commit(mutation);
         }
         if (!complete) {
             revision--;
@@ -388,23 +411,58 @@ public final class KeySpaceWriter {
 
     private Mutation begin() {
         RevisionWindow stored = new RevisionWindow(storedRevision, compactRevision);
-        var mutation = new Mutation(rows, latest, counter, leases, stored, revision + 1);
+        var mutation =
+                new Mutation(
+                        rows,
+                        latest,
+                        counter,
+                        leases,
+                        stored,
+                        revision + 1,
+                        timeMillis != Envelope.NO_TIME);
         mutation.readPreviousValuesOf(needsPrevious);
+        mutation.limitResult(freeResultBytes);
+        if (eventBytes > MAX_EVENT_BYTES) {
+            mutation.omitEvents(laterEvents());
+        }
         return mutation;
+    }
+
+    private OmittedEvents laterEvents() {
+        if (laterEvents == null) {
+            laterEvents = new OmittedEvents();
+        }
+        return laterEvents;
     }
 
     private void commit(Mutation mutation) {
         heldBytes += mutation.heldBytes();
-        if (!mutation.isEmpty()) {
-            revision = mutation.revision();
-            RevisionEvents events = mutation.events();
-            changes.add(events);
-            mutation.writeEvents(timeMillis == Envelope.NO_TIME ? null : stamp(events));
+        if (mutation.isEmpty()) {
+            return;
         }
+        RevisionEvents events = write(mutation);
+        if (events.omitted() == null) {
+            eventBytes += mutation.memoryBytes();
+        } else if (!changes.isEmpty() && events.omitted().equals(changes.getLast().omitted())) {
+            changes.removeLast();
+        }
+        changes.add(events);
     }
 
-    private Stamp stamp(RevisionEvents events) {
-        historyBytes += Stamp.bytesOf(events.events(), author);
+    private RevisionEvents write(Mutation mutation) {
+        revision = mutation.revision();
+        RevisionEvents events =
+                mutation.finish(timeMillis == Envelope.NO_TIME ? null : stamp(mutation));
+        unwrittenBytes += mutation.memoryBytes();
+        if (unwrittenBytes > Mutation.MAX_MEMORY_BYTES) {
+            unwrittenBytes = 0;
+            rows.writePart();
+        }
+        return events;
+    }
+
+    private Stamp stamp(Mutation mutation) {
+        historyBytes += author.encoded().length() + mutation.eventBytes();
         return new Stamp(revision, timeMillis, author, historyBytes);
     }
 }

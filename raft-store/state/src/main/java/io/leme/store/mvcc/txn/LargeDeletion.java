@@ -13,18 +13,16 @@ import io.leme.store.command.RevokeLease;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.error.StoreError;
 import io.leme.store.lease.LeaseTable;
-import io.leme.store.mvcc.range.KeyCursor;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
-import io.leme.store.mvcc.revision.StoredVersion;
+import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /// A command that deletes more than the [MemoryLimit] allows, from format 7 on. It makes one
@@ -46,6 +44,8 @@ public final class LargeDeletion {
     private final Author author;
     private final ResultBuilder outcome;
     private final List<Result> results = new ArrayList<>();
+    private final OmittedEvents events = new OmittedEvents();
+    private long resultBytes;
     private int nextOperation;
     private long nextSub;
 
@@ -94,12 +94,23 @@ public final class LargeDeletion {
         return Optional.of(deletion);
     }
 
+    /// Whether the keys of a lease go in one revision only in this way.
+    public static boolean isNeededFor(long lease, Reader rows) {
+        return !AttachedKeys.forEachWithinLimit(rows, new KeyReader(rows), lease, (_, _) -> {});
+    }
+
+    public OmittedEvents events() {
+        return events;
+    }
+
     public boolean isDone() {
         return nextOperation == (command instanceof Transaction txn ? txn.success().size() : 1);
     }
 
     public Result result(long revision) {
-        return outcome.of(revision, results);
+        return resultBytes > MemoryLimit.RESULT_BYTES
+                ? new Result.Rejected(StoreError.RESULT_TOO_LARGE)
+                : outcome.of(revision, results);
     }
 
     /// Only the first event of a revision records the author.
@@ -109,11 +120,14 @@ public final class LargeDeletion {
 
     void writePart(IndexedBatch rows, KeyReader keys, Mutation mutation) {
         mutation.continueAt(nextSub);
+        mutation.omitEvents(events);
+        mutation.limitResult(MemoryLimit.RESULT_BYTES - resultBytes);
         boolean ended =
                 command instanceof Transaction txn
                         ? run(txn.success().get(nextOperation), keys, mutation)
                         : revokePart(((RevokeLease) command).id(), rows, keys, mutation);
         nextSub = mutation.nextSub();
+        resultBytes += mutation.resultBytes();
         if (ended) {
             nextOperation++;
             nextKey = Bytes.EMPTY;
@@ -139,52 +153,32 @@ public final class LargeDeletion {
             return true;
         }
         KeyInterval range = delete.range();
-        var part = new Part();
-        try (KeyCursor cursor =
-                keys.latest(nextKey.isEmpty() ? range : new KeyInterval(nextKey, range.end()))) {
-            while (part.hasRoom() && cursor.next()) {
-                part.add(cursor.key(), cursor.version());
-            }
-        }
-        part.versions.forEach(mutation::delete);
-        if (part.hasRoom()) {
+        var part =
+                DeletionPart.ofRange(
+                        keys, nextKey.isEmpty() ? range : new KeyInterval(nextKey, range.end()));
+        boolean ended = delete(part, mutation);
+        if (ended) {
             results.add(new Result.Deleted(mutation.revisionSoFar(), deletedKeys, List.of()));
         }
-        return part.hasRoom();
+        return ended;
     }
 
     private boolean revokePart(long lease, IndexedBatch rows, KeyReader keys, Mutation mutation) {
-        var part = new Part();
-        AttachedKeys.forEach(
-                rows,
-                keys,
-                lease,
-                nextKey,
-                (key, version) -> {
-                    part.add(key, version);
-                    return part.hasRoom();
-                });
-        part.versions.forEach(mutation::delete);
-        if (part.hasRoom()) {
+        boolean ended =
+                delete(DeletionPart.ofLease(rows, keys, lease, nextKey, Long.MAX_VALUE), mutation);
+        if (ended) {
             new LeaseTable(rows).remove(lease);
         }
-        return part.hasRoom();
+        return ended;
     }
 
-    /// Collects versions before they are deleted, because a table must not change under a cursor.
-    private final class Part {
-        private final Map<Bytes, StoredVersion> versions = new LinkedHashMap<>();
-        private long bytes;
-
-        void add(Bytes key, StoredVersion version) {
-            versions.put(key, version);
-            bytes += MemoryLimit.ofChange(key, version.valueBytes());
-            nextKey = key;
-            deletedKeys++;
+    /// @return whether the part is the last one
+    private boolean delete(DeletionPart part, Mutation mutation) {
+        part.versions.forEach(mutation::delete);
+        deletedKeys += part.versions.size();
+        if (!part.hasRoom()) {
+            nextKey = part.lastKey();
         }
-
-        boolean hasRoom() {
-            return bytes < PART_BYTES;
-        }
+        return part.hasRoom();
     }
 }

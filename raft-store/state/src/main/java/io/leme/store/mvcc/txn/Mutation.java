@@ -11,6 +11,7 @@ import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.LifetimeRow;
+import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.RevisionEvents;
@@ -26,18 +27,28 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Collects all changes of one command as one revision. The revision is used only if there is a
 /// change.
+///
+/// A revision that outgrows [#MAX_MEMORY_BYTES] is written in parts, and its events are omitted.
+/// The rows are the same either way, so members need not agree on when that happens.
 final class Mutation {
+    static final long MAX_MEMORY_BYTES = 8 << 20;
+
+    /// A key is in four rows, and in the undo rows of these.
+    private static final int KEY_COPIES = 8;
+
     private final IndexedBatch rows;
     private final LatestVersionCache latest;
     private final KeyCounter counter;
     private final LeaseTable leases;
     private final RevisionWindow stored;
     private final long revision;
+    private final boolean stamped;
     private final List<Event> events = new ArrayList<>(1);
 
     /// For each event the version that it has put; null for a deletion.
@@ -49,6 +60,18 @@ final class Mutation {
     private Predicate<Bytes> needsPrevious = _ -> true;
     private boolean lacksPrevious;
 
+    /// Unlike `heldBytes`, this counts only what this member has in memory now.
+    private long memoryBytes;
+
+    private long eventBytes;
+    private @Nullable OmittedEvents omitted;
+
+    /// The row of the revision's first event waits for the stamp, which counts the bytes of all.
+    private @Nullable Function<@Nullable Stamp, ByteSource> firstRow;
+
+    private long maxResultBytes;
+    private long resultBytes;
+
     /// @param stored the range of revisions whose events are stored and not compacted
     /// @param revision the revision of the changes: the current one plus 1
     Mutation(
@@ -57,7 +80,9 @@ final class Mutation {
             KeyCounter counter,
             LeaseTable leases,
             RevisionWindow stored,
-            long revision) {
+            long revision,
+            boolean stamped) {
+        this.stamped = stamped;
         this.rows = rows;
         this.latest = latest;
         this.counter = counter;
@@ -77,7 +102,7 @@ final class Mutation {
     }
 
     boolean isEmpty() {
-        return events.isEmpty();
+        return eventBytes == 0;
     }
 
     long revision() {
@@ -104,34 +129,110 @@ final class Mutation {
         return heldBytes;
     }
 
-    /// Accounts for the key-values in the command's result: like the changes, they stay in memory
-    /// until the entry is written.
-    void addResult(List<VersionedKeyValue> kvs) {
-        for (VersionedKeyValue kv : kvs) {
-            heldBytes += MemoryLimit.ofRead(kv.key(), kv.value().length());
+    /// Counts what a range has read against the [MemoryLimit] of the entry.
+    void addRead(long bytes) {
+        heldBytes += bytes;
+    }
+
+    /// Estimated memory of the changes that are not written yet.
+    long memoryBytes() {
+        return memoryBytes;
+    }
+
+    /// The sum of [Stamp#bytesOf] over the events.
+    long eventBytes() {
+        return eventBytes;
+    }
+
+    void limitResult(long bytes) {
+        maxResultBytes = bytes;
+    }
+
+    long freeResultBytes() {
+        return maxResultBytes - resultBytes;
+    }
+
+    long resultBytes() {
+        return resultBytes;
+    }
+
+    /// Reserves memory for key-values of the result. Without it the command runs all the same.
+    boolean mayReturn(long bytes) {
+        resultBytes += bytes;
+        return hasWholeResult();
+    }
+
+    boolean hasWholeResult() {
+        return resultBytes <= maxResultBytes;
+    }
+
+    /// Counts a stored value that a put writes again.
+    void addCopied(Bytes value) {
+        memoryBytes += value.length();
+    }
+
+    /// Adds the events to `target` and does not keep them, unless they are omitted already.
+    void omitEvents(OmittedEvents target) {
+        if (omitted == null) {
+            omitted = target;
+            needsPrevious = _ -> false;
         }
     }
 
-    RevisionEvents events() {
-        return new RevisionEvents(revision, events, lacksPrevious);
+    /// Writes the remaining rows of the events, and returns those for the watchers.
+    RevisionEvents finish(@Nullable Stamp stamp) {
+        writeEvents();
+        if (firstRow != null) {
+            rows.append(Table.REVISIONS, EventRow.key(revision, 0), firstRow.apply(stamp));
+        }
+        return omitted == null
+                ? new RevisionEvents(revision, events, lacksPrevious)
+                : new RevisionEvents(revision, omitted);
     }
 
-    /// Writes the rows of the events. They wait for the end of the command, because the stamp in
-    /// the first one counts the bytes of all.
-    void writeEvents(@Nullable Stamp stamp) {
-        for (int sub = 0; sub < events.size(); sub++) {
-            Bytes key = events.get(sub).kv().key();
-            StoredVersion version = versions.get(sub);
-            Stamp inRow = firstSub + sub == 0 ? stamp : null;
-            rows.append(
-                    Table.REVISIONS,
-                    EventRow.key(revision, firstSub + sub),
-                    version == null
-                            ? EventRow.delete(key, inRow)
-                            : EventRow.put(key, version, inRow));
-            if (version == null && stamp != null) {
+    private void writeEvents() {
+        for (int i = 0; i < events.size(); i++) {
+            Bytes key = events.get(i).kv().key();
+            StoredVersion version = versions.get(i);
+            if (firstSub + i == 0) {
+                firstRow = stamp -> eventRow(key, version, stamp);
+            } else {
+                rows.append(
+                        Table.REVISIONS,
+                        EventRow.key(revision, firstSub + i),
+                        eventRow(key, version, null));
+            }
+            if (version == null && stamped) {
                 endLifetime(key);
             }
+            if (omitted != null) {
+                omitted.add(events.get(i));
+            }
+        }
+    }
+
+    private static ByteSource eventRow(
+            Bytes key, @Nullable StoredVersion version, @Nullable Stamp stamp) {
+        return version == null ? EventRow.delete(key, stamp) : EventRow.put(key, version, stamp);
+    }
+
+    private void add(
+            Event event, @Nullable StoredVersion version, @Nullable StoredVersion replaced) {
+        events.add(event);
+        versions.add(version);
+        eventBytes += Stamp.bytesOf(event);
+        if (replaced != null && (!replaced.hasSeparateValue() || event.previous().isPresent())) {
+            memoryBytes += replaced.valueBytes();
+        }
+        if (memoryBytes > MAX_MEMORY_BYTES) {
+            omitEvents(new OmittedEvents());
+            writeEvents();
+            firstSub += events.size();
+            events.clear();
+            versions.clear();
+            superseded.clear();
+            memoryBytes = 0;
+            rows.writePart();
         }
     }
 
@@ -177,9 +278,9 @@ final class Mutation {
         moveLease(key, current == null ? 0 : current.lease(), lease);
 
         VersionedKeyValue kv = next.toKeyValue(key);
-        versions.add(next);
+
         boolean created = create == revision;
-        events.add(new Event(Event.Kind.PUT, kv, created ? Optional.empty() : previous));
+        add(new Event(Event.Kind.PUT, kv, created ? Optional.empty() : previous), next, current);
     }
 
     /// Deletes `key`, whose current version is `current`.
@@ -191,9 +292,9 @@ final class Mutation {
         counter.deleted(key);
         moveLease(key, current.lease(), 0);
 
-        versions.add(null);
+        memoryBytes += MemoryLimit.ofChange(key, (KEY_COPIES - 1) * key.length());
         VersionedKeyValue gone = new VersionedKeyValue(key, Bytes.EMPTY, 0, revision, 0, 0);
-        events.add(new Event(Event.Kind.DELETE, gone, previous));
+        add(new Event(Event.Kind.DELETE, gone, previous), null, current);
     }
 
     /// The key-value at the previous revision. It differs from `current` if an earlier operation of

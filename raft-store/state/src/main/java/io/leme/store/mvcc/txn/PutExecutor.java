@@ -7,6 +7,7 @@ import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.range.KeyReader;
+import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +23,9 @@ record PutExecutor(KeyReader keys, Mutation mutation) {
 
         Bytes value = put.ignoreValue() && kept != null ? kept.value() : put.value();
         long lease = put.ignoreLease() && kept != null ? kept.lease() : put.lease();
+        if (put.ignoreValue()) {
+            mutation.addCopied(value);
+        }
         mutation.put(put.key(), value, lease, current);
         return new Result.PutDone(mutation.revision(), previous(put, current));
     }
@@ -37,8 +41,10 @@ record PutExecutor(KeyReader keys, Mutation mutation) {
         return kept;
     }
 
-    private static Optional<VersionedKeyValue> previous(Put put, @Nullable StoredVersion current) {
-        return put.prevKv() && current != null
+    private Optional<VersionedKeyValue> previous(Put put, @Nullable StoredVersion current) {
+        return put.prevKv()
+                        && current != null
+                        && mutation.mayReturn(MemoryLimit.ofRead(put.key(), current.valueBytes()))
                 ? Optional.of(current.toKeyValue(put.key()))
                 : Optional.empty();
     }

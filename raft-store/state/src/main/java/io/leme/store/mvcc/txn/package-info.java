@@ -7,7 +7,8 @@
 /// operations, as in etcd. So a refused command has changed nothing.
 ///
 /// Long ranges are left to the member that answers ([io.leme.store.mvcc.txn.DeferredRanges]). A
-/// [io.leme.store.mvcc.txn.LargeDeletion] is the only command that takes several batches.
+/// [io.leme.store.mvcc.txn.LargeDeletion] goes on after a crash; any other large command is written
+/// through a [io.leme.store.storage.SplitBatch], which is undone then.
 @NullMarked
 package io.leme.store.mvcc.txn;
 
