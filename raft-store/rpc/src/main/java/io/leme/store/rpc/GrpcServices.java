@@ -31,6 +31,7 @@ import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.history.HistoryService;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
+import io.leme.store.rpc.http2.ResponseAdmission;
 import io.leme.store.rpc.kv.BatchService;
 import io.leme.store.rpc.kv.EventLoopReads;
 import io.leme.store.rpc.kv.KvService;
@@ -349,6 +350,7 @@ final class GrpcServices {
                 .map(traces -> new TracingInterceptor(traces, current, environment.ticker()))
                 .ifPresent(all::add);
         all.add(new MessageStreamInterceptor());
+        all.add(new ResponseAdmission());
         return all;
     }
 

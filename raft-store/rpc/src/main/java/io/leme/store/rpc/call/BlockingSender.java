@@ -32,7 +32,10 @@ public final class BlockingSender<RespT> {
         awaitClient();
     }
 
-    private void awaitClient() throws StatusException {
+    /// Blocks until the client is ready.
+    ///
+    /// @throws StatusException when the client has disconnected
+    public void awaitClient() throws StatusException {
         lock.lock();
         try {
             while (!observer.isReady() && !observer.isCancelled()) {

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.http2;
 
+import io.leme.store.rpc.limit.DirectMemory;
 import io.leme.store.rpc.telemetry.CallTraffic.SentMessages;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;

@@ -10,6 +10,7 @@ import io.grpc.netty.CallHeaders;
 import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.http2.UnaryMethods.Method;
+import io.leme.store.rpc.limit.DirectMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.handler.codec.http2.Http2Headers;

@@ -84,11 +84,16 @@ record BufferedRangeResponse(RangeResponse rest, EncodedKeyValues keys) {
             this.keys = keys;
         }
 
+        /// Without a buffer the message falls short, upon which gRPC cancels the call.
         @Override
         public int drainTo(OutputStream target) throws IOException {
-            target.write(head);
-            keys.writeTo(target);
-            return length;
+            try {
+                target.write(head);
+                keys.writeTo(target);
+                return length;
+            } catch (OutOfMemoryError noBuffer) {
+                return 0;
+            }
         }
 
         @Override

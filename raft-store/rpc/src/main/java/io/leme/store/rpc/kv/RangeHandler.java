@@ -28,6 +28,7 @@ import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.limit.ConnectionShare;
+import io.leme.store.rpc.limit.DirectMemory;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
@@ -40,7 +41,9 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
 /// The methods of etcd's KV service that only read: Range and RangeStream. Keys and values are
@@ -57,6 +60,7 @@ public final class RangeHandler {
     private final EventLoopReads eventLoopReads;
     private final CurrentStages current;
     private final BooleanSupplier responseMemoryFull;
+    private final Object streamAdmission = new Object();
     private final ChunkPool chunks = ChunkPool.sizedForHeap();
     private final BytePool heapRanges = new BytePool(StoreBudget.ofHeap().rangeBytes());
 
@@ -157,9 +161,14 @@ public final class RangeHandler {
                 });
     }
 
-    private UnaryOperator<KeySink> meteredUntilCallEnds() {
+    private BytePool.Claim claimUntilCallEnds() {
         BytePool.Claim claim = ConnectionShare.of(heapRanges).newClaim();
         Context.current().addListener(_ -> claim.close(), Runnable::run);
+        return claim;
+    }
+
+    private UnaryOperator<KeySink> meteredUntilCallEnds() {
+        BytePool.Claim claim = claimUntilCallEnds();
         return sink -> new MeteredKeys(sink, claim, heapRanges.limitBytes());
     }
 
@@ -224,8 +233,25 @@ public final class RangeHandler {
                                 headers,
                                 chunks,
                                 STREAM_MESSAGE_BYTES,
-                                meteredUntilCallEnds()));
+                                meteredUntilCallEnds(),
+                                roomForMessages(),
+                                streamAdmission));
         BlockingCall.start(pieces, observer);
+    }
+
+    /// A message for a client in this process stays on the heap, so the largest one of the call is
+    /// reserved there.
+    private LongPredicate roomForMessages() {
+        if (!LoopbackServer.isCurrentCallInProcess()) {
+            BooleanSupplier full = ConnectionShare.responsesFull(responseMemoryFull);
+            return bytes ->
+                    bytes <= BytePool.SMALL_BYTES
+                            || (!full.getAsBoolean() && DirectMemory.hasRoom(bytes));
+        }
+        BytePool.Claim claim = claimUntilCallEnds();
+        var largest = new AtomicLong();
+        return bytes ->
+                claim.tryGrow(Math.max(0, bytes - largest.getAndAccumulate(bytes, Math::max)));
     }
 
     private Caller check(RangeRequest request) {

@@ -9,6 +9,8 @@ import io.leme.store.command.Range.RevisionBounds;
 import io.leme.store.command.Range.SortOrder;
 import io.leme.store.command.Range.SortTarget;
 import io.leme.store.command.Result;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.rpc.call.BlockingCall;
@@ -20,12 +22,18 @@ import io.leme.wire.rpc.RangeResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 
 /// Sends a range as a stream of messages, all of one revision. Each has some of the keys; the last
 /// one also has header, count and `more`, so that the merged messages equal the response of a
 /// Range. The first message has ten keys; the number is doubled or halved to keep messages near the
 /// size of the largest request.
+///
+/// A message is sent by the thread that has read it, so the heap holds no more messages than there
+/// are such threads. Like the response of a Range, it is refused when there is no memory for it.
 record RangeStreamSender(
         KeyValueOperations keyValues,
         Range request,
@@ -38,60 +46,85 @@ record RangeStreamSender(
     /// The client, and the target size of the messages.
     ///
     /// @param metered reserves the memory of the keys that a sink takes, until the call ends
+    /// @param room admits a message of so many bytes, after the previous one was taken
+    /// @param admission the lock of all streams under which a message is admitted and buffered
     record Output(
             BlockingSender<BufferedRangeResponse> sender,
             StreamObserver<BufferedRangeResponse> observer,
             ResponseHeaderFactory headers,
             ChunkPool chunks,
             int messageBytes,
-            UnaryOperator<KeySink> metered) {}
+            UnaryOperator<KeySink> metered,
+            LongPredicate room,
+            Object admission) {}
 
     @Override
     public void send() throws StatusException {
         Range all = page(request.range(), 0, request.revision(), true);
         Result.Ranged counted = keyValues.range(all, serializable, caller).join();
-        RangeResponse.Builder last =
+        boolean more = request.limit() > 0 && counted.count() > request.limit();
+        RangeResponse last =
                 RangeResponse.newBuilder()
                         .setHeader(output.headers.at(counted.revision()))
-                        .setCount(counted.count());
-        EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
-        if (!request.countOnly()) {
-            long revision = request.revision() > 0 ? request.revision() : counted.revision();
-            keys =
-                    request.target() == SortTarget.KEY
-                            ? sendKeys(revision, counted.count())
-                            : sendSorted(revision);
-            last.setMore(request.limit() > 0 && counted.count() > request.limit());
+                        .setCount(counted.count())
+                        .setMore(more && !request.countOnly())
+                        .build();
+        long revision = request.revision() > 0 ? request.revision() : counted.revision();
+        if (request.countOnly() || counted.count() == 0) {
+            output.sender.send(
+                    new BufferedRangeResponse(last, new EncodedKeyValues(output.chunks)));
+        } else if (request.target() == SortTarget.KEY) {
+            sendKeys(revision, more ? request.limit() : counted.count(), last);
+        } else {
+            sendSorted(revision, last);
         }
-        output.sender.send(new BufferedRangeResponse(last.build(), keys));
         output.observer.onCompleted();
     }
 
-    /// Sends all messages but the last one, and returns the keys of that.
-    private EncodedKeyValues sendKeys(long revision, long count) throws StatusException {
+    private void sendKeys(long revision, long count, RangeResponse last) throws StatusException {
         KeyInterval rest = request.range();
-        long remaining = request.limit() > 0 ? Math.min(request.limit(), count) : count;
-        int limit = FIRST_KEYS;
-        while (remaining > limit) {
-            EncodedKeyValues keys = read(page(rest, limit, revision, false));
-            remaining -= keys.count();
-            rest = new KeyInterval(keys.lastKey().successor(), rest.end());
-            long bytes = keys.bytes();
-            output.sender.send(new BufferedRangeResponse(RangeResponse.getDefaultInstance(), keys));
-            if (bytes < output.messageBytes / 2) {
+        long remaining = count;
+        long limit = FIRST_KEYS;
+        while (remaining > 0) {
+            long left = remaining;
+            Range page = page(rest, Math.min(limit, left), revision, false);
+            Sent sent =
+                    send(
+                            page,
+                            (view, keys) -> {
+                                readPage(view, page, keys);
+                                return keys.count() == left;
+                            },
+                            last);
+            remaining -= sent.keys;
+            rest = new KeyInterval(sent.lastKey.successor(), rest.end());
+            if (sent.bytes < output.messageBytes / 2) {
                 limit *= 2;
-            } else if (bytes > output.messageBytes * 2L && limit > 1) {
-                limit /= 2;
+            } else if (sent.bytes > output.messageBytes * 2L) {
+                limit = Math.max(1, limit / 2);
             }
         }
-        return remaining > 0
-                ? read(page(rest, remaining, revision, false))
-                : new EncodedKeyValues(output.chunks);
     }
 
-    /// As [#sendKeys], in the order of the sort target. Holds the keys of the whole range, and the
-    /// values of one message.
-    private EncodedKeyValues sendSorted(long revision) throws StatusException {
+    /// Ends early at twice the target size, because values may be far larger than those before.
+    private void readPage(ReadView view, Range page, EncodedKeyValues keys) {
+        try {
+            var _ =
+                    view.page(
+                            page,
+                            (key, value, create, mod, version, lease) -> {
+                                if (keys.bytes() > output.messageBytes * 2L) {
+                                    throw new MessageFull();
+                                }
+                                keys.take(key, value, create, mod, version, lease);
+                            });
+        } catch (MessageFull full) {
+            // The next message continues after the last key.
+        }
+    }
+
+    /// As [#sendKeys], in the order of the sort target. Holds the keys of the whole range.
+    private void sendSorted(long revision, RangeResponse last) throws StatusException {
         Range sorted =
                 new Range(
                         request.range(),
@@ -105,34 +138,57 @@ record RangeStreamSender(
         List<Bytes> order = new ArrayList<>();
         KeySink sink = output.metered.apply((key, _, _, _, _, _) -> order.add(key));
         var _ = keyValues.range(sorted, true, caller, view -> view.range(sorted, sink)).join();
-
         Iterator<Bytes> rest = order.iterator();
-        EncodedKeyValues keys = readNext(rest, revision);
         while (rest.hasNext()) {
-            output.sender.send(new BufferedRangeResponse(RangeResponse.getDefaultInstance(), keys));
-            keys = readNext(rest, revision);
+            var _ =
+                    send(
+                            page(request.range(), 0, revision, false),
+                            (view, keys) -> readNext(rest, revision, view, keys),
+                            last);
         }
-        return keys;
     }
 
-    /// Reads as many of `rest` as make a message.
-    private EncodedKeyValues readNext(Iterator<Bytes> rest, long revision) {
-        Range all = page(request.range(), 0, revision, false);
-        return keyValues.range(all, true, caller, view -> readNext(rest, revision, view)).join();
-    }
-
-    private EncodedKeyValues readNext(Iterator<Bytes> rest, long revision, ReadView view) {
-        EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
+    /// Reads as many of `rest` as make a message, and returns whether that is all.
+    private boolean readNext(
+            Iterator<Bytes> rest, long revision, ReadView view, EncodedKeyValues keys) {
         while (rest.hasNext() && keys.bytes() < output.messageBytes) {
             var _ = view.page(page(KeyInterval.single(rest.next()), 1, revision, false), keys);
         }
-        return keys;
+        return !rest.hasNext();
     }
 
-    private EncodedKeyValues read(Range page) {
-        EncodedKeyValues keys = new EncodedKeyValues(output.chunks);
-        var _ = keyValues.range(page, true, caller, view -> view.page(page, keys)).join();
-        return keys;
+    /// Sends one message when the client is ready.
+    ///
+    /// @param read adds the keys, and returns whether the message is the last one
+    private Sent send(Range page, BiPredicate<ReadView, EncodedKeyValues> read, RangeResponse last)
+            throws StatusException {
+        Function<ReadView, Sent> sending =
+                view -> {
+                    var keys = new EncodedKeyValues(output.chunks);
+                    RangeResponse rest =
+                            read.test(view, keys) ? last : RangeResponse.getDefaultInstance();
+                    var sent = new Sent(keys.count(), keys.bytes(), keys.lastKey());
+                    synchronized (output.admission) {
+                        if (!output.room.test(sent.bytes)) {
+                            keys.release();
+                            throw new StoreErrorException(StoreError.NO_ROOM_FOR_ANSWER);
+                        }
+                        output.observer.onNext(new BufferedRangeResponse(rest, keys));
+                    }
+                    return sent;
+                };
+        output.sender.awaitClient();
+        return keyValues.range(page, true, caller, sending).join();
+    }
+
+    private record Sent(int keys, long bytes, Bytes lastKey) {}
+
+    private static final class MessageFull extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        MessageFull() {
+            super(null, null, false, false);
+        }
     }
 
     private Range page(KeyInterval range, long limit, long revision, boolean countOnly) {

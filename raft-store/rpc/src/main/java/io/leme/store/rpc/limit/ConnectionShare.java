@@ -61,7 +61,7 @@ public final class ConnectionShare {
     }
 
     /// Returns the share of the client's connection, also for a call through the JSON gateway.
-    static @Nullable ConnectionShare find(ServerCall<?, ?> call) {
+    public static @Nullable ConnectionShare find(ServerCall<?, ?> call) {
         ConnectionShare own = call.getAttributes().get(KEY);
         return own == null && CURRENT.isBound() ? CURRENT.get() : own;
     }

@@ -32,7 +32,7 @@ final class LockQueue {
     /// @param header the header of the transaction that read the position
     /// @param revision the create revision of the key
     /// @param present the key, if it existed before
-    /// @param first the first key of the queue
+    /// @param first the first key of the queue, without its value
     record Position(
             ResponseHeader header,
             long revision,
@@ -55,12 +55,14 @@ final class LockQueue {
     /// Adds a key at the end of the queue, or finds the one that the lease already has.
     Position join(long lease, ByteString value) throws StatusException {
         ByteString key = key(lease);
+        // A caller that waits holds no value of another.
+        RangeRequest oldest = oldest().toBuilder().setKeysOnly(true).build();
         TxnResponse response =
                 txnToItsEnd(
                         putIfCreatedAt(key, 0, value, lease)
-                                .addSuccess(read(oldest()))
+                                .addSuccess(read(oldest))
                                 .addFailure(read(RangeRequest.newBuilder().setKey(key).build()))
-                                .addFailure(read(oldest()))
+                                .addFailure(read(oldest))
                                 .build());
         Optional<KeyValue> present =
                 response.getSucceeded()
@@ -91,6 +93,7 @@ final class LockQueue {
                     client.range(
                             firstByCreation(RangeRequest.SortOrder.DESCEND)
                                     .setMaxCreateRevision(revision - 1)
+                                    .setKeysOnly(true)
                                     .build());
             if (older.getKvsCount() == 0) {
                 return;

@@ -1,6 +1,5 @@
 package io.leme.store.rpc.watch;
 
-import io.grpc.Grpc;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.leme.store.base.Bytes;
@@ -13,6 +12,7 @@ import io.leme.store.rpc.call.RequireLeaderInterceptor;
 import io.leme.store.rpc.call.Staleness;
 import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.convert.RequestConverter;
+import io.leme.store.rpc.limit.ConnectionShare;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.watch.WatchService.ProgressTimer;
 import io.leme.store.service.CallerAuthenticator;
@@ -25,6 +25,7 @@ import io.leme.store.watch.WatcherSpec;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchCreateRequest.FilterType;
 import io.leme.wire.rpc.WatchRequest;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 
@@ -134,6 +135,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
 
     @Override
     public void onReady() {
+        writer.taken();
         stream.ready();
     }
 
@@ -169,8 +171,8 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
 
     @Override
     public Object connection() {
-        Object address = call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);
-        return address == null ? call : address;
+        // Addresses do not tell connections apart that come through a Unix socket or as JSON.
+        return Objects.<Object>requireNonNullElse(ConnectionShare.find(call), call);
     }
 
     @Override

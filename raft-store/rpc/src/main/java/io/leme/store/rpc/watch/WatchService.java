@@ -8,10 +8,13 @@ import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.leme.common.top.TrafficMeter;
+import io.leme.store.base.BytePool;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.rpc.call.OpenStreams;
 import io.leme.store.rpc.call.ServiceDefinitions;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.watch.WatchHub;
@@ -24,6 +27,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// etcd's Watch service. It is bound by hand, because its responses are not built by generated
 /// code.
@@ -34,6 +38,7 @@ public final class WatchService implements BindableService {
     private final OpenStreams streams;
     private final ProgressTimer timer;
     private final TrafficMeter meter;
+    private final BytePool decoded = new BytePool(StoreBudget.ofHeap().watchQueueBytes());
 
     /// Runs the progress check of each stream every `interval` plus up to a tenth, so that streams
     /// that were opened together are not woken together.
@@ -78,7 +83,7 @@ public final class WatchService implements BindableService {
         WatchWriter writer =
                 MessageStreamInterceptor.current()
                         .<WatchWriter>map(stream -> new Http2WatchWriter(call, stream, frames))
-                        .orElseGet(() -> new GrpcWatchWriter(call));
+                        .orElseGet(() -> new GrpcWatchWriter(call, decoded, timer.timers()));
         var traffic = new WatchTraffic(meter, new CallOrigin(call, metadata, callers));
         ServerWatchStream opened =
                 new ServerWatchStream(
@@ -87,19 +92,35 @@ public final class WatchService implements BindableService {
         return opened;
     }
 
-    /// Sends watch messages one by one through gRPC, for in-process calls.
+    /// Sends watch messages one by one through gRPC, for in-process calls. Each gets its own
+    /// objects for the events, so a message with many reserves memory, or ends the stream. The
+    /// reservation lasts until the client asks for more, or has had time to convert the message.
     private static final class GrpcWatchWriter implements WatchWriter {
-        private final ServerCall<?, WatchMessage> call;
-        private boolean headersSent;
+        private static final int MANY_EVENTS = 1000;
+        private static final int EVENT_BYTES = 200;
 
-        GrpcWatchWriter(ServerCall<?, WatchMessage> call) {
+        private final ServerCall<?, WatchMessage> call;
+        private final BytePool memory;
+        private final ScheduledExecutorService timers;
+        private Runnable broken = () -> {};
+        private volatile BytePool.@Nullable Claim unread;
+        private boolean headersSent;
+        private boolean refused;
+
+        GrpcWatchWriter(
+                ServerCall<?, WatchMessage> call,
+                BytePool memory,
+                ScheduledExecutorService timers) {
             this.call = call;
+            this.memory = memory;
+            this.timers = timers;
         }
 
         /// gRPC notifies the call's listener itself when the client is ready and when the call
         /// ends.
         @Override
         public void start(Runnable ready, Runnable broken) {
+            this.broken = broken;
             call.setOnReadyThreshold(READY_BYTES);
         }
 
@@ -110,11 +131,46 @@ public final class WatchService implements BindableService {
 
         @Override
         public void send(WatchMessage message) {
+            if (refused || !reserve(message)) {
+                refused = true;
+                broken.run();
+                return;
+            }
             if (!headersSent) {
                 headersSent = true;
                 call.sendHeaders(new Metadata());
             }
             call.sendMessage(message);
+            if (unread != null && call.isReady()) {
+                taken();
+            }
+        }
+
+        private boolean reserve(WatchMessage message) {
+            if (!(message instanceof WatchMessage.Events events)
+                    || events.batch().fields().size() <= MANY_EVENTS) {
+                return true;
+            }
+            BytePool.Claim claim = memory.newShare().newClaim();
+            if (!claim.tryGrow(
+                    events.batch().bytes() + (long) EVENT_BYTES * events.batch().fields().size())) {
+                return false;
+            }
+            unread = claim;
+            var _ =
+                    timers.schedule(
+                            claim::close,
+                            ResponseMemory.PATIENCE.toMillis(),
+                            TimeUnit.MILLISECONDS);
+            return true;
+        }
+
+        @Override
+        public void taken() {
+            BytePool.Claim claim = unread;
+            if (claim != null) {
+                claim.close();
+            }
         }
 
         @Override

@@ -18,6 +18,9 @@ interface WatchWriter {
 
     void send(WatchMessage message);
 
+    /// Called on any thread when gRPC reports that the client is ready.
+    default void taken() {}
+
     /// Called when no more messages follow for now.
     void flush();
 

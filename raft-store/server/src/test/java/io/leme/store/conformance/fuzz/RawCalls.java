@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -24,8 +25,10 @@ import org.jspecify.annotations.Nullable;
 final class RawCalls implements AutoCloseable {
     private static final int MOST_AT_ONCE = 32;
     private static final Duration LONGEST = Duration.ofMillis(400);
+    private static final Duration STALL = Duration.ofSeconds(2);
 
     private final ManagedChannel channel;
+    private final List<ClientCall<?, ?>> stalled = new ArrayList<>();
     private final Semaphore room = new Semaphore(MOST_AT_ONCE);
 
     RawCalls(InetSocketAddress address) {
@@ -83,8 +86,34 @@ final class RawCalls implements AutoCloseable {
         return call;
     }
 
+    /// Sends one message, and takes no answer unless the message is empty. Completes when the call
+    /// has ended, or after a few seconds.
+    CompletableFuture<Status> stall(String method, byte[] message) {
+        var ended = new CompletableFuture<Status>();
+        ClientCall<byte[], byte[]> call = channel.newCall(named(method), CallOptions.DEFAULT);
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onClose(Status status, @Nullable Metadata trailers) {
+                        ended.complete(status);
+                    }
+                },
+                new Metadata());
+        if (message.length == 0) {
+            call.request(1);
+        }
+        call.sendMessage(message);
+        call.halfClose();
+        stalled.add(call);
+        // gRPC never reports the end of a call whose answer has arrived and is not taken.
+        return ended.completeOnTimeout(
+                Status.DEADLINE_EXCEEDED, STALL.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     @Override
     public void close() throws InterruptedException {
+        // Messages that are never taken would leak their buffers.
+        stalled.forEach(call -> call.request(Integer.MAX_VALUE));
         channel.shutdownNow();
         channel.awaitTermination(5, TimeUnit.SECONDS);
     }

@@ -1,10 +1,11 @@
-package io.leme.store.rpc.http2;
+package io.leme.store.rpc.limit;
 
 import io.leme.store.base.BytePool;
 import io.leme.store.base.NativeBudget;
-import io.leme.store.rpc.limit.ResponseMemory;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.internal.PlatformDependent;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 
 /// Tells how much of the memory outside the heap the buffers of connections take. A failed
 /// allocation blocks its event loop for half a second, so large responses stop before that.
@@ -12,11 +13,25 @@ public final class DirectMemory {
     private static final long LIMIT_BYTES =
             NativeBudget.ofProcess().networkBytes(PlatformDependent.maxDirectMemory());
 
+    private static final long SPARED_BYTES = 12 << 20;
+    private static final BufferPoolMXBean ALLOCATED =
+            ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+                    .filter(pool -> pool.getName().equals("direct"))
+                    .findAny()
+                    .orElseThrow();
+
     private DirectMemory() {}
 
     /// Whether a response of `bytes` may be buffered. Small ones always may.
-    static boolean hasRoom(int bytes) {
-        return bytes < BytePool.SMALL_BYTES || !exceeds(LIMIT_BYTES / 3 * 2 - bytes);
+    public static boolean hasRoom(long bytes) {
+        return bytes < BytePool.SMALL_BYTES
+                || !(exceeds(LIMIT_BYTES / 3 * 2 - bytes) || isFragmented());
+    }
+
+    /// Buffers of a megabyte leave gaps in the pool's chunks, and the pool has neighbours. With
+    /// little memory, the last chunks are therefore reached early, and are kept for small buffers.
+    private static boolean isFragmented() {
+        return ALLOCATED.getMemoryUsed() > LIMIT_BYTES - SPARED_BYTES && exceeds(LIMIT_BYTES / 8);
     }
 
     /// Unread responses may take half of it, and at most 1 GiB, because the length of one response

@@ -1,0 +1,260 @@
+package io.leme.store.conformance.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Empty;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.grpc.reflection.v1.ServerReflectionGrpc;
+import io.grpc.reflection.v1.ServerReflectionRequest;
+import io.grpc.reflection.v1.ServerReflectionResponse;
+import io.leme.store.conformance.process.Cluster;
+import io.leme.store.conformance.process.ClusterPlan;
+import io.leme.store.conformance.process.Member;
+import io.leme.store.conformance.process.Program;
+import io.leme.wire.batch.BatchedTxn;
+import io.leme.wire.batch.TxnsRequest;
+import io.leme.wire.election.CampaignRequest;
+import io.leme.wire.election.LeaderRequest;
+import io.leme.wire.history.ChangesRequest;
+import io.leme.wire.history.KeyRange;
+import io.leme.wire.lock.LockRequest;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.DeleteRangeRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseRevokeRequest;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchRequest;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// No call ends a member with the heap of a 512 MB container. Each method that the member offers is
+/// called by many clients at once, which read nothing, on large values and on many keys.
+@Tag("process")
+class SmallHeapTest {
+    private static final List<String> MEMORY = List.of("-Xmx176m", "-XX:MaxDirectMemorySize=58m");
+    private static final int CONNECTIONS = 20;
+    private static final int CALLS_PER_CONNECTION = 4;
+    private static final int LARGE_KEYS = 100;
+    private static final int SMALL_KEYS = 128_000;
+    private static final long LEASE = 7;
+    private static final ByteString LARGE = ByteString.copyFrom(new byte[1_000_000]);
+
+    /// The methods whose memory depends on neither keys nor values. They get an empty request.
+    private static final String CONSTANT =
+            """
+            AuthEnable AuthDisable AuthStatus Authenticate UserAdd UserGet UserList UserDelete
+            UserChangePassword UserGrantRole UserRevokeRole RoleAdd RoleGet RoleList RoleDelete
+            RoleGrantPermission RoleRevokePermission MemberAdd MemberRemove MemberUpdate MemberList
+            MemberPromote LeaseGrant LeaseKeepAlive LeaseLeases Alarm Status MoveLeader Downgrade
+            Promote Locate Top Proclaim Resign Unlock Check ServerReflectionInfo\
+            """;
+
+    @Test
+    void theMemberSurvivesEveryMethodAndStartsAgain() throws Exception {
+        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "small-heap");
+                var member =
+                        new Member(
+                                Program.LEME,
+                                places.member(0).settings().withVirtualMachine(MEMORY))) {
+            member.start();
+            member.awaitReady();
+            Set<String> methods = methodsOf(member);
+            Map<String, List<Message>> loads = loads();
+            assertThat(methods)
+                    .as("every method has a load")
+                    .allMatch(method -> loads.containsKey(nameOf(method)));
+            fill(member);
+
+            for (Map.Entry<String, List<Message>> load : loads.entrySet()) {
+                List<String> named =
+                        methods.stream()
+                                .filter(each -> nameOf(each).equals(load.getKey()))
+                                .toList();
+                assertThat(named).as(load.getKey()).isNotEmpty();
+                for (Message request : load.getValue()) {
+                    run(member, named, request);
+                    assertThat(member.running())
+                            .as("after %s: %s", named, member.logTail())
+                            .isTrue();
+                    member.client()
+                            .call(KVGrpc.getPutMethod(), put("visit", text(""), 0).build())
+                            .orFail();
+                }
+            }
+
+            member.kill();
+            member.start();
+            member.awaitReady();
+            var count = range("a", "t").toBuilder().setCountOnly(true).build();
+            assertThat(member.client().call(KVGrpc.getRangeMethod(), count).orFail().getCount())
+                    .isZero();
+        }
+    }
+
+    /// In the order of their runs, so those that delete come last.
+    private static Map<String, List<Message>> loads() {
+        Map<String, List<Message>> loads = new LinkedHashMap<>();
+        Stream.of(CONSTANT.split("\\s+"))
+                .forEach(name -> loads.put(name, List.of(Empty.getDefaultInstance())));
+        List<RangeRequest> ranges = List.of(range("large/", "large0"), range("small/", "small0"));
+        loads.put("Range", List.copyOf(ranges));
+        loads.put("RangeStream", List.copyOf(ranges));
+        var changes =
+                ChangesRequest.newBuilder()
+                        .addRanges(KeyRange.newBuilder().setKey(text("a")).setRangeEnd(text("t")))
+                        .setPrevKv(true)
+                        .setMaxBytes(Long.MAX_VALUE);
+        loads.put("Changes", List.of(changes.build()));
+        loads.put(
+                "LeaseTimeToLive",
+                List.of(LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build()));
+        loads.put("Leader", List.of(LeaderRequest.newBuilder().setName(text("large")).build()));
+        loads.put("Observe", List.of(LeaderRequest.newBuilder().setName(text("large")).build()));
+        loads.put(
+                "Lock",
+                List.of(LockRequest.newBuilder().setName(text("large")).setLease(LEASE).build()));
+        loads.put(
+                "Campaign",
+                List.of(
+                        CampaignRequest.newBuilder()
+                                .setName(text("large"))
+                                .setLease(LEASE)
+                                .setValue(LARGE)
+                                .build()));
+        loads.put("Put", List.of(put("large/0", LARGE, 0).setPrevKv(true).build()));
+        var write = RequestOp.newBuilder().setRequestPut(put("other", LARGE, 0));
+        var txn = BatchedTxn.newBuilder().setTxn(TxnRequest.newBuilder().addSuccess(write));
+        loads.put("Txns", List.of(TxnsRequest.newBuilder().addTxns(txn).build()));
+        var read =
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestRange(ranges.getFirst()));
+        loads.put("Txn", List.of(read.build(), read.addSuccess(write).build()));
+        Stream.of("Hash", "HashKV", "Snapshot", "Defragment")
+                .forEach(name -> loads.put(name, List.of(Empty.getDefaultInstance())));
+        loads.put("LeaseRevoke", List.of(LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
+        var delete =
+                DeleteRangeRequest.newBuilder()
+                        .setKey(text("a"))
+                        .setRangeEnd(text("t"))
+                        .setPrevKv(true);
+        loads.put("DeleteRange", List.of(delete.build()));
+        var watch =
+                WatchCreateRequest.newBuilder()
+                        .setKey(text("a"))
+                        .setRangeEnd(text("t"))
+                        .setPrevKv(true);
+        loads.put(
+                "Watch",
+                Stream.of(1, LARGE_KEYS + SMALL_KEYS / 128)
+                        .<Message>map(from ->
+                                WatchRequest.newBuilder()
+                                        .setCreateRequest(watch.setStartRevision(from))
+                                        .build())
+                        .toList());
+        loads.put(
+                "Compact", List.of(CompactionRequest.newBuilder().setRevision(LARGE_KEYS).build()));
+        return loads;
+    }
+
+    private static void run(Member member, List<String> methods, Message request)
+            throws InterruptedException {
+        List<RawCalls> clients = new ArrayList<>();
+        List<CompletableFuture<Status>> calls = new ArrayList<>();
+        byte[] bytes = request.toByteArray();
+        try {
+            for (int i = 0; i < (request instanceof Empty ? 1 : CONNECTIONS); i++) {
+                clients.add(new RawCalls(member.address()));
+                for (int call = 0; call < CALLS_PER_CONNECTION; call++) {
+                    methods.forEach(method -> calls.add(clients.getLast().stall(method, bytes)));
+                }
+            }
+            assertThat(calls.stream().map(call -> call.join().getCode()))
+                    .as("%s", methods)
+                    .doesNotContain(Status.Code.UNIMPLEMENTED, Status.Code.UNAVAILABLE);
+        } finally {
+            for (RawCalls client : clients) {
+                client.close();
+            }
+        }
+    }
+
+    private static void fill(Member member) {
+        var lease = LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(3600).build();
+        member.client().call(LeaseGrpc.getLeaseGrantMethod(), lease).orFail();
+        for (int i = 0; i < LARGE_KEYS; i++) {
+            member.client()
+                    .call(KVGrpc.getPutMethod(), put("large/" + i, LARGE, 0).build())
+                    .orFail();
+        }
+        var txn = TxnRequest.newBuilder();
+        for (int i = 0; i < SMALL_KEYS; i++) {
+            txn.addSuccessBuilder().setRequestPut(put("small/" + i, text("v"), LEASE));
+            if (txn.getSuccessCount() == 128) {
+                member.client().call(KVGrpc.getTxnMethod(), txn.build()).orFail();
+                txn.clear();
+            }
+        }
+    }
+
+    private static Set<String> methodsOf(Member member) throws InvalidProtocolBufferException {
+        Set<String> methods = new TreeSet<>();
+        var all = reflect(member, ServerReflectionRequest.newBuilder().setListServices(""));
+        for (var service : all.getListServicesResponse().getServiceList()) {
+            var files =
+                    reflect(
+                            member,
+                            ServerReflectionRequest.newBuilder()
+                                    .setFileContainingSymbol(service.getName()));
+            FileDescriptorProto.parseFrom(
+                            files.getFileDescriptorResponse().getFileDescriptorProto(0))
+                    .getServiceList()
+                    .stream()
+                    .filter(each -> service.getName().endsWith("." + each.getName()))
+                    .flatMap(each -> each.getMethodList().stream())
+                    .forEach(method -> methods.add(service.getName() + "/" + method.getName()));
+        }
+        return methods;
+    }
+
+    private static ServerReflectionResponse reflect(
+            Member member, ServerReflectionRequest.Builder request) {
+        return member.client()
+                .call(ServerReflectionGrpc.getServerReflectionInfoMethod(), request.build())
+                .orFail();
+    }
+
+    private static String nameOf(String method) {
+        return method.substring(method.indexOf('/') + 1);
+    }
+
+    private static RangeRequest range(String from, String until) {
+        return RangeRequest.newBuilder().setKey(text(from)).setRangeEnd(text(until)).build();
+    }
+
+    private static PutRequest.Builder put(String key, ByteString value, long lease) {
+        return PutRequest.newBuilder().setKey(text(key)).setValue(value).setLease(lease);
+    }
+
+    private static ByteString text(String text) {
+        return ByteString.copyFromUtf8(text);
+    }
+}
