@@ -41,7 +41,8 @@ public final class MemberLeases implements Leadership.Listener {
 
     private volatile @Nullable FormatUpgrade upgrade;
 
-    /// The latest check of a lease's size. Each waits for the one before, to keep their order.
+    /// The latest check of a lease's size. Each waits for the one before, so one thread reads at a
+    /// time.
     private CompletableFuture<?> checked = CompletableFuture.completedFuture(null);
 
     /// Loads the leases of `state`, whose log must not be open yet.
@@ -105,17 +106,18 @@ public final class MemberLeases implements Leadership.Listener {
         if (formats == null || state.format() >= StateFormat.LARGE_DELETIONS) {
             return proposer.propose(expiry);
         }
-        CompletableFuture<CompletableFuture<Result>> proposed =
+        CompletableFuture<Boolean> large =
                 checked.handleAsync(
-                        (_, _) ->
-                                isLarge(id)
-                                        ? formats.raiseTo(StateFormat.LARGE_DELETIONS)
-                                                .handle((_, _) -> expiry)
-                                                .thenCompose(proposer::propose)
-                                        : proposer.propose(expiry),
-                        Thread.ofVirtual().name("lease-size")::start);
-        checked = proposed;
-        return proposed.thenCompose(result -> result);
+                        (_, _) -> isLarge(id), Thread.ofVirtual().name("lease-size")::start);
+        CompletableFuture<Result> expired =
+                large.thenCompose(raise ->
+                        raise
+                                ? formats.raiseTo(StateFormat.LARGE_DELETIONS)
+                                        .handle((_, _) -> expiry)
+                                        .thenCompose(proposer::propose)
+                                : proposer.propose(expiry));
+        checked = large;
+        return expired;
     }
 
     private boolean isLarge(long lease) {

@@ -248,7 +248,7 @@ final class HistoryRead {
     /// Leaves a revision to later reads for the shares that would exceed [#MAX_MATCHES]. The first
     /// one that needs it goes on. Those with equal selections are then one share.
     private void postponeExcess(RevisionEvents revision) {
-        Map<List<Share>, int[]> events = new IdentityHashMap<>();
+        var events = new IdentityHashMap<List<Share>, int[]>();
         Consumer<List<Share>> count = same -> events.computeIfAbsent(same, _ -> new int[1])[0]++;
         for (Event event : revision.events()) {
             Optional.ofNullable(byKey.get(event.kv().key())).ifPresent(count);

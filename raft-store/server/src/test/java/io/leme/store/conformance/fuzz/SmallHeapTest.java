@@ -11,6 +11,7 @@ import io.grpc.Status;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.reflection.v1.ServerReflectionResponse;
+import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
@@ -27,21 +28,26 @@ import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -71,12 +77,7 @@ class SmallHeapTest {
     @Test
     void theMemberSurvivesEveryMethodAndStartsAgain() throws Exception {
         try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "small-heap");
-                var member =
-                        new Member(
-                                Program.LEME,
-                                places.member(0).settings().withVirtualMachine(MEMORY))) {
-            member.start();
-            member.awaitReady();
+                Member member = start(places)) {
             Set<String> methods = methodsOf(member);
             Map<String, List<Message>> loads = loads();
             assertThat(methods)
@@ -108,6 +109,45 @@ class SmallHeapTest {
             assertThat(member.client().call(KVGrpc.getRangeMethod(), count).orFail().getCount())
                     .isZero();
         }
+    }
+
+    @Test
+    void aLeaseAboveTheLimitOfOneCommandExpiresInOneRevision() {
+        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "large-lease");
+                Member member = start(places)) {
+            var lease = LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(5).build();
+            var renewal = LeaseKeepAliveRequest.newBuilder().setID(LEASE).build();
+            member.client().call(LeaseGrpc.getLeaseGrantMethod(), lease).orFail();
+            long filled = 0;
+            for (int i = 0; i < 140; i++) {
+                member.client().call(LeaseGrpc.getLeaseKeepAliveMethod(), renewal).orFail();
+                filled =
+                        member.client()
+                                .call(
+                                        KVGrpc.getPutMethod(),
+                                        put("large/" + i, LARGE, LEASE).build())
+                                .orFail()
+                                .getHeader()
+                                .getRevision();
+            }
+
+            var count = range("a", "t").toBuilder().setCountOnly(true).build();
+            Supplier<RangeResponse> read =
+                    () -> member.client().call(KVGrpc.getRangeMethod(), count).orFail();
+            Eventually.poll(
+                    Duration.ofMinutes(1),
+                    () -> "the lease expires",
+                    () -> Optional.of(read.get()).filter(found -> found.getCount() == 0));
+            assertThat(read.get().getHeader().getRevision()).isEqualTo(filled + 1);
+        }
+    }
+
+    private static Member start(Cluster places) {
+        var member =
+                new Member(Program.LEME, places.member(0).settings().withVirtualMachine(MEMORY));
+        member.start();
+        member.awaitReady();
+        return member;
     }
 
     /// In the order of their runs, so those that delete come last.
@@ -150,6 +190,11 @@ class SmallHeapTest {
         loads.put("Txn", List.of(read.build(), read.addSuccess(write).build()));
         Stream.of("Hash", "HashKV", "Snapshot", "Defragment")
                 .forEach(name -> loads.put(name, List.of(Empty.getDefaultInstance())));
+        addDeletions(loads);
+        return loads;
+    }
+
+    private static void addDeletions(Map<String, List<Message>> loads) {
         loads.put("LeaseRevoke", List.of(LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
         var delete =
                 DeleteRangeRequest.newBuilder()
@@ -172,7 +217,6 @@ class SmallHeapTest {
                         .toList());
         loads.put(
                 "Compact", List.of(CompactionRequest.newBuilder().setRevision(LARGE_KEYS).build()));
-        return loads;
     }
 
     private static void run(Member member, List<String> methods, Message request)
