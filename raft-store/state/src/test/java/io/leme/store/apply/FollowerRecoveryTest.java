@@ -212,7 +212,7 @@ final class FollowerRecoveryTest {
                 .containsExactly(Table.META);
         assertThat(state.rows(Table.META).keySet())
                 .map(Bytes::toUtf8)
-                .isSubsetOf("follow", "format", "position", "timeline");
+                .isSubsetOf("follow", "format", "lineage", "position", "timeline");
         assertThat(state.applier().revision()).isEqualTo(1);
         assertThat(state.applier().position().compactRevision()).isEqualTo(-1);
         assertThat(state.applier().follow()).isEqualTo(new FollowRow(leader.current(), 0, false));
