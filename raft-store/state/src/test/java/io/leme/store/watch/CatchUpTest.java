@@ -196,7 +196,11 @@ class CatchUpTest {
     void watchersThatResumeBeforeALargeRevisionShareItsEvents() {
         fill(100, 1, _ -> "/other", "");
         fill(1, 50_000, i -> "/jobs/" + i, "");
-        IntStream.range(0, 100).forEach(i -> stream.create(spec(prefix("/jobs/"), 2 + i)));
+        for (int i = 0; i < 100; i++) {
+            stream.create(spec(prefix("/jobs/"), 2 + i));
+            // Otherwise the hub's timing would decide which watchers share a read.
+            under.rest();
+        }
         finish();
 
         List<EventBatch> batches =
