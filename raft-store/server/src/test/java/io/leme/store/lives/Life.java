@@ -205,6 +205,7 @@ final class Life implements AutoCloseable {
             RatisNode node = member.run().node();
             var read = node.readIndex().await();
             await("it diverges", () -> node.health().verdict().isSick(Health.Part.LINEAGE));
+            assertThat(majority.getFirst().findsStateAt(member)).isFalse();
             var kept = member.run().state().stateHash();
             for (int i = 0; i < MAX_WRITES; i++) {
                 await("the majority writes", () -> writeThrough(leader));

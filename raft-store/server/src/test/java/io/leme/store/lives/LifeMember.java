@@ -9,6 +9,7 @@ import io.leme.store.consensus.Voter.History;
 import io.leme.store.lives.LifeNetwork.Access;
 import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.RatisNode;
+import io.leme.store.ratis.checkpoint.RepairSource;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Retention;
@@ -235,6 +236,13 @@ final class LifeMember {
 
     private Path image() {
         return root.resolve("member" + id + "-image");
+    }
+
+    /// Whether a repair of this member's state could take that of `other`.
+    boolean findsStateAt(LifeMember other) throws IOException {
+        try (var source = new RepairSource(settings(), List.of(members.get(other.id)))) {
+            return source.findState(List.of()).isPresent();
+        }
     }
 
     String damage(RandomDamage damage) throws IOException {
