@@ -1,5 +1,6 @@
 package io.leme.store;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
@@ -39,7 +40,11 @@ class StoreMainTest {
                             "STATUS=opening the data directory",
                             "STATUS=waiting for a leader",
                             "READY=1|STATUS=serving client requests");
-            assertThat(folder.resolve("log")).content().contains("ready to serve client requests");
+            // The log is written by a thread of its own.
+            assertEventually(() ->
+                    assertThat(folder.resolve("log"))
+                            .content()
+                            .contains("ready to serve client requests"));
 
             assertThat(terminate(member)).isZero();
             assertThat(systemd.through("STOPPING=1")).hasSize(1);
