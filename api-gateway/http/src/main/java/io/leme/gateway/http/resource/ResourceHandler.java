@@ -121,7 +121,7 @@ public final class ResourceHandler implements Handler {
 
     private Optional<Resource> findCurrent(RequestInfo.OfResource info) {
         var path = new GroupVersionResource(info.group(), info.version(), info.resource());
-        return current.await(path).find(path);
+        return info.resource().isEmpty() ? Optional.empty() : current.await(path).find(path);
     }
 
     private static boolean mayDependOnDefinition(
