@@ -119,7 +119,7 @@ public final class SelfRepair {
         return """
         If the other members run, start this one again, or replace it: \
         'etcdctl member remove %x', 'etcdctl member add', and a start with an empty \
-        directory. If they cannot get one, start an intact member with \
+        directory. If they cannot get a quorum, start an intact member with \
         --force-new-cluster, or %s\
         """
                 .formatted(self, restore);
