@@ -99,7 +99,8 @@ public interface Health {
             successors = Set.copyOf(successors);
         }
 
-        /// A member with another past than a leader's stands, because that leader may be deposed.
+        /// Whether this member may stand for election. One that has diverged may, because the
+        /// leader that it has refused may be deposed.
         public boolean mayStand() {
             return !aside || isSick(Part.LINEAGE);
         }

@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/// What a state knows of the entries that have led to it, by which two states tell that they have
-/// different pasts.
+/// A summary of the log that has led to a state. Members compare it to detect a forked history.
 ///
 /// Raft assumes that disks forget nothing. Members that are emptied or put back to an older image
 /// use terms and indexes again, so their logs seem to match those of another past. A lineage
@@ -74,7 +73,7 @@ public record Lineage(long origin, List<Term> terms, LogPosition last) {
         return Optional.of(new Lineage(origin, next, entry));
     }
 
-    /// Whether no single log has led to both states.
+    /// Whether the two states provably come from different logs.
     public boolean contradicts(Lineage other) {
         if (last.index() < 0 || other.last.index() < 0) {
             return false;
@@ -93,7 +92,7 @@ public record Lineage(long origin, List<Term> terms, LogPosition last) {
                         && own.get().checksum != theirs.checksum);
     }
 
-    /// Whether a log with this entry lacks one that this state has applied.
+    /// Whether `entry` cannot be in the same log as the entries that this state has applied.
     public boolean contradicts(LogPosition entry) {
         for (Term term : terms) {
             if (areUnordered(entry, term.first.term(), term.first.index())
@@ -112,14 +111,15 @@ public record Lineage(long origin, List<Term> terms, LogPosition last) {
                         || (entry.term() > term && entry.index() <= index));
     }
 
-    /// Whether this state has the checksum of a term, and `other` is too short to compare it.
+    /// Whether this state has applied the first commands of `term` and `other` has not, so that
+    /// their checksums cannot be compared yet.
     public boolean isUnconfirmedBy(Lineage other, long term) {
         return term(term)
                 .filter(own -> own.checksum != 0 && other.last.index() <= own.first.index())
                 .isPresent();
     }
 
-    /// Whether a revision that a member has reported in `term` was written only later here.
+    /// Whether `revision`, which a client saw in `term`, did not exist here when that term ended.
     public boolean lacks(long revision, long term) {
         return terms.stream().anyMatch(it -> it.first.term() > term && it.revision < revision);
     }

@@ -47,7 +47,8 @@ final class PartWriter {
         withhold.run();
     }
 
-    /// Has to be called after each entry, and after [#finish] at a start.
+    /// Allows checkpoints again. Has to be called after each entry, and after a start has finished
+    /// a [LargeDeletion].
     void endEntry() {
         if (checkpointLock.isHeldByCurrentThread()) {
             checkpointLock.unlock();

@@ -245,8 +245,9 @@ final class HistoryRead {
         }
     }
 
-    /// Leaves a revision to later reads for the shares that would exceed [#MAX_MATCHES]. The first
-    /// one that needs it goes on. Those with equal selections are then one share.
+    /// Postpones a revision for the shares whose events would exceed [#MAX_MATCHES]. The first
+    /// share is never postponed, so each read makes progress. The others resume at the same
+    /// revision, and so can be merged.
     private void postponeExcess(RevisionEvents revision) {
         var events = new IdentityHashMap<List<Share>, int[]>();
         Consumer<List<Share>> count = same -> events.computeIfAbsent(same, _ -> new int[1])[0]++;

@@ -41,7 +41,8 @@ public final class ResourceHandler implements Handler {
 
     private static final int MAX_DECISIONS = 4;
 
-    /// The refusals that a definition can cause. Nothing has been written after any of them.
+    /// The errors that an outdated definition can cause. A request that fails with one has written
+    /// nothing, so it is safe to repeat.
     private static final List<StatusReason> BY_DEFINITION =
             List.of(
                     StatusReason.BAD_REQUEST,

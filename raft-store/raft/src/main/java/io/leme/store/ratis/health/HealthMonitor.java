@@ -77,8 +77,7 @@ public final class HealthMonitor implements Health {
         stalls.putAll(sensors);
     }
 
-    /// Adds the finding of a [io.leme.store.ratis.replication.LineageGuard], which outranks all
-    /// symptoms.
+    /// Makes the verdict [Verdict#DIVERGED] while `hasDiverged` is true, whatever else is wrong.
     public void watchLineage(BooleanSupplier hasDiverged) {
         diverged = hasDiverged;
     }

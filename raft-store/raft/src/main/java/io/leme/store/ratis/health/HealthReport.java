@@ -29,7 +29,7 @@ record HealthReport(
         VOTES(32),
         /// It is not healthy, but it still commits and applies entries.
         IMPAIRED(64),
-        /// It waits for its turn to stop for a repair.
+        /// It has a damaged file, and will stop for a repair when the others can do without it.
         DAMAGED(128);
 
         private final int bit;
@@ -63,7 +63,7 @@ record HealthReport(
         return has(Flag.HEALTHY) && has(Flag.VOTES);
     }
 
-    /// Whether the member can lead and be part of a quorum, for lack of a fit one.
+    /// Whether the member votes, commits and applies, even if it is sick.
     boolean works() {
         return (has(Flag.HEALTHY) || has(Flag.IMPAIRED)) && has(Flag.VOTES);
     }

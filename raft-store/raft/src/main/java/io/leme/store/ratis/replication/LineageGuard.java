@@ -66,8 +66,8 @@ public final class LineageGuard {
         }
     }
 
-    /// Called for the entries that a leader names, unless it is deposed. It has all committed ones,
-    /// also those that it has not applied, or if its release sends no lineage.
+    /// Compares the entries of an append with this member's applied ones, because a current leader
+    /// has all committed entries. This also works if the leader sends no lineage, or an old one.
     void check(Leader leader, LogPosition previous, LogPosition last) {
         Lineage lineage = own.get();
         if (lineage.contradicts(previous) || lineage.contradicts(last)) {

@@ -13,9 +13,9 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.limit.DirectMemory;
 
-/// Buffers a large message of any method only if there is [DirectMemory] for it, one at a time.
-/// Otherwise the call fails, with an error that does not say that a write was refused. Ranges and
-/// watches encode their messages themselves, and ask for the memory while they do.
+/// Fails a call whose large response does not fit into [DirectMemory]. The error of a unary call
+/// says that the request was carried out, because it may be a committed write. Ranges and watches
+/// make this check themselves, while they encode their messages.
 public final class ResponseAdmission implements ServerInterceptor {
     private final Object buffering = new Object();
 

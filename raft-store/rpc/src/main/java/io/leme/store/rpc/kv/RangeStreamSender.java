@@ -148,7 +148,7 @@ record RangeStreamSender(
         }
     }
 
-    /// Reads as many of `rest` as make a message, and returns whether that is all.
+    /// Reads keys of `rest` until the message is full, and returns whether none is left.
     private boolean readNext(
             Iterator<Bytes> rest, long revision, ReadView view, EncodedKeyValues keys) {
         while (rest.hasNext() && keys.bytes() < output.messageBytes) {

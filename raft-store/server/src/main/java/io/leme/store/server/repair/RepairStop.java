@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Stops a member that has found damage for its repair, once the others can spare it. Until then it
-/// votes and replicates, and each read of a damaged block fails.
+/// Stops a damaged member, so that its next start repairs it. It waits until the others are a
+/// quorum without it. Meanwhile the member votes and replicates, and reads of damaged blocks fail.
 ///
 /// Test: `SelfRepairTest`.
 public final class RepairStop implements Consumer<DamagedDataException> {

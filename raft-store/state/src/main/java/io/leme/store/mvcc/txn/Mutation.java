@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /// change.
 ///
 /// A revision that outgrows [#MAX_MEMORY_BYTES] is written in parts, and its events are omitted.
-/// The rows are the same either way, so members need not agree on when that happens.
+/// Members may split it at different points, because the resulting rows are the same.
 final class Mutation {
     static final long MAX_MEMORY_BYTES = 8 << 20;
 
