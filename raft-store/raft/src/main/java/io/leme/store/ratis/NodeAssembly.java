@@ -4,13 +4,11 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.FatalErrorHandler;
-import io.leme.store.consensus.Health;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.Voter;
 import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.consensus.groupcommit.EntryPacing;
-import io.leme.store.error.StoreError;
 import io.leme.store.ratis.append.EntryRoute;
 import io.leme.store.ratis.append.EnvelopeLanes;
 import io.leme.store.ratis.append.LargeEntryCheck;
@@ -57,7 +55,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -275,13 +272,6 @@ final class NodeAssembly {
         }
     }
 
-    /// A damaged member has lost its lineage, so it would take the state of another past.
-    private CompletableFuture<byte[]> answerRepair(byte[] call) {
-        return health.verdict().isSick(Health.Part.LINEAGE)
-                ? StoreError.STEPPED_ASIDE.failedFuture()
-                : RepairSource.answer(call, readIndex, server.division());
-    }
-
     /// The others could not judge the lineage of a member that still replays its log.
     private boolean mayStand() {
         return health.verdict().mayStand() && (replay.isDone() || memberCount() == 1);
@@ -318,7 +308,8 @@ final class NodeAssembly {
         server.start(observer, marker, ticker);
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
-        service.serve(RepairSource.KIND, this::answerRepair);
+        service.serve(
+                RepairSource.KIND, call -> RepairSource.answer(call, readIndex, server.division()));
         every(tickLength(), threads.ticks(), this::checkLeadership);
         every(tickLength(), threads.timer(), this::checkCallers);
         List<Executor> watched = List.of(threads.ticks(), threads.timer(), this::afterReading);

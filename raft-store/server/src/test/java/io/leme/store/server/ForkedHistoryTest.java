@@ -3,18 +3,25 @@ package io.leme.store.server;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.leme.fixtures.FileTrees;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.StatusRequest;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -61,8 +68,8 @@ class ForkedHistoryTest {
     void aMemberWithANewerImageThanTheOthersServesNothing() throws Exception {
         assertThat(List.of(keys(b), keys(c))).containsOnly(List.of("old"));
         stop();
-        copy(b.directory, directory.resolve("b.image"));
-        copy(c.directory, directory.resolve("c.image"));
+        FileTrees.copy(b.directory, directory.resolve("b.image"));
+        FileTrees.copy(c.directory, directory.resolve("c.image"));
         start(a, b, c);
         a.put("lost");
         stop();
@@ -87,9 +94,34 @@ class ForkedHistoryTest {
                         .setSerializable(true);
         assertThatThrownBy(() -> KVGrpc.newBlockingStub(a.channel()).range(local.build()))
                 .hasMessageStartingWith("UNAVAILABLE");
+        assertThat(answerToEmptyMember(a)).isEqualTo(Status.Code.FAILED_PRECONDITION);
+        assertThat(answerToEmptyMember(c)).isNotEqualTo(Status.Code.FAILED_PRECONDITION);
         c.put("new");
         assertThat(keys(b)).isEqualTo(expected);
         assertThat(errors(b) + errors(c)).doesNotContain("differs");
+    }
+
+    /// Asks for a checkpoint without a lineage. The request is empty, so nobody sends one.
+    private static Status.Code answerToEmptyMember(InProcessMember member) {
+        var empty = ProtoUtils.marshaller(StatusRequest.getDefaultInstance());
+        var checkpoint =
+                MethodDescriptor.newBuilder(empty, empty)
+                        .setType(MethodDescriptor.MethodType.UNARY)
+                        .setFullMethodName("leme.Peer/Checkpoint")
+                        .build();
+        ManagedChannel channel =
+                ManagedChannelBuilder.forAddress("127.0.0.1", member.peerPort)
+                        .usePlaintext()
+                        .build();
+        try {
+            var call = channel.newCall(checkpoint, CallOptions.DEFAULT);
+            var request = StatusRequest.getDefaultInstance();
+            return Status.fromThrowable(
+                            catchThrowable(() -> ClientCalls.blockingUnaryCall(call, request)))
+                    .getCode();
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     private void start(InProcessMember... members) throws Exception {
@@ -114,13 +146,5 @@ class ForkedHistoryTest {
                 .status(StatusRequest.getDefaultInstance())
                 .getErrorsList()
                 .toString();
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        }
     }
 }

@@ -96,7 +96,7 @@ public final class PeerPort implements AutoCloseable {
                         case RatisMessages.START_ELECTION -> raft.startElection(stream);
                         case RatisMessages.INSTALL_SNAPSHOT -> raft.installSnapshot(stream);
                         default -> {
-                            lineage.admit(stream);
+                            lineage.admitCall(stream, division.getInfo().isLeader());
                             yield service.accept(method, member.orElse(0L), stream);
                         }
                     };

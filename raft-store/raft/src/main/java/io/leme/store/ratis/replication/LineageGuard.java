@@ -36,10 +36,20 @@ public final class LineageGuard {
         this.own = own;
     }
 
-    /// Called for each call but those of a leader.
+    /// Called for each call that is not Raft's own. A member that has diverged refuses all, because
+    /// an empty or a damaged caller has no lineage, and would copy the state of another past.
     ///
-    /// @throws StreamException if the caller has another past
-    public void admit(PeerStream stream) {
+    /// @param leads whether this member is the leader
+    /// @throws StreamException if the call is refused
+    public void admitCall(PeerStream stream, boolean leads) {
+        admit(stream);
+        if (hasDiverged(leads)) {
+            throw otherPast();
+        }
+    }
+
+    /// Refuses a caller with another past.
+    void admit(PeerStream stream) {
         if (stream.lineage().filter(own.get()::contradicts).isPresent()) {
             throw otherPast();
         }
