@@ -30,10 +30,7 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.release.Features;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.ApiStatus;
-import io.leme.machinery.meta.status.StatusDetails;
-import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,7 +41,6 @@ import java.util.function.Supplier;
 
 /// The paths of the gateway and their handlers.
 final class GatewayRoutes {
-    private static final int RETRY_SECONDS = 1;
 
     private GatewayRoutes() {}
 
@@ -53,11 +49,7 @@ final class GatewayRoutes {
     static Handler beforeStart(ReadinessChecks checks, Features features) {
         Handler unavailable =
                 _ -> {
-                    throw new ApiException(
-                            ApiStatus.failure(
-                                    StatusReason.SERVICE_UNAVAILABLE,
-                                    "the gateway is waiting for its store",
-                                    StatusDetails.NONE.withRetryAfter(RETRY_SECONDS)));
+                    throw ApiErrors.retryLater("the gateway is waiting for its store");
                 };
         Map<String, Handler> others = probes(List.of(), checks, features);
         for (String root : List.of("/api", "/apis", "/openapi", "/metrics")) {

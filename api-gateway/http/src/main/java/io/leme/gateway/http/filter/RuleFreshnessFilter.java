@@ -5,10 +5,7 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.RequestInfo;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.ApiStatus;
-import io.leme.machinery.meta.status.StatusDetails;
-import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 
 /// Prevents stale rules from deciding a request for a resource. The request waits until they are
@@ -55,10 +52,7 @@ record RuleFreshnessFilter(RuleFreshness rules, Filter authentication, Duration 
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        throw new ApiException(
-                ApiStatus.failure(
-                        StatusReason.SERVICE_UNAVAILABLE,
-                        "the store has not confirmed that roles and policies are current",
-                        StatusDetails.NONE.withRetryAfter(1)));
+        throw ApiErrors.retryLater(
+                "the store has not confirmed that roles and policies are current");
     }
 }

@@ -6,8 +6,6 @@ import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.ApiStatus;
-import io.leme.machinery.meta.status.StatusDetails;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.Map;
 
@@ -51,11 +49,8 @@ public final class KeyErrors {
 
     /// Only a client that is still connected sees this, which it is when the gateway stops.
     public static ApiException cancelled() {
-        return new ApiException(
-                ApiStatus.failure(
-                        StatusReason.SERVICE_UNAVAILABLE,
-                        "the gateway has ended the call, as it does when it stops; try again",
-                        StatusDetails.NONE.withRetryAfter(1)));
+        return ApiErrors.retryLater(
+                "the gateway has ended the call, as it does when it stops; try again");
     }
 
     /// The failure as a tenant may see it. The client's own texts name the members of the store.
@@ -95,14 +90,12 @@ public final class KeyErrors {
         String text = failure.text().replaceFirst("^etcdserver: (mvcc: )?", "");
         return switch (failure.family()) {
             case REJECTED -> ApiErrors.of(reason(failure), text);
-            case NOT_NOW ->
-                    new ApiException(
-                            ApiStatus.failure(
-                                    failure.code() == ErrorCode.RESOURCE_EXHAUSTED
-                                            ? StatusReason.TOO_MANY_REQUESTS
-                                            : StatusReason.SERVICE_UNAVAILABLE,
-                                    failure == original ? text : "the store is not available",
-                                    StatusDetails.NONE.withRetryAfter(1)));
+            case NOT_NOW -> {
+                String why = failure == original ? text : "the store is not available";
+                yield failure.code() == ErrorCode.RESOURCE_EXHAUSTED
+                        ? ApiErrors.tooManyRequests(why, 1)
+                        : ApiErrors.retryLater(why);
+            }
             case UNKNOWN_OUTCOME, BROKEN ->
                     ApiErrors.timeout(text + "; a write may have been applied");
         };

@@ -246,4 +246,9 @@ public final class ApiErrors {
     public static ApiException serviceUnavailable(String message) {
         return of(StatusReason.SERVICE_UNAVAILABLE, message);
     }
+
+    /// A 503 with a `Retry-After` of one second, after which client-go repeats even a write.
+    public static ApiException retryLater(String message) {
+        return of(StatusReason.SERVICE_UNAVAILABLE, message, StatusDetails.NONE.withRetryAfter(1));
+    }
 }

@@ -25,8 +25,6 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.ApiStatus;
-import io.leme.machinery.meta.status.StatusDetails;
 import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -282,11 +280,8 @@ public final class CustomResourceDefinitionController implements AutoCloseable {
         }
 
         private ApiException outdated() {
-            return new ApiException(
-                    ApiStatus.failure(
-                            StatusReason.SERVICE_UNAVAILABLE,
-                            "the definition of " + resource + " has changed; please try again",
-                            StatusDetails.NONE.withRetryAfter(1)));
+            return ApiErrors.retryLater(
+                    "the definition of " + resource + " has changed; please try again");
         }
 
         @Override
