@@ -3,6 +3,7 @@ package io.leme.gateway.admission;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusCause;
 import java.time.Duration;
@@ -15,11 +16,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /// Rejects new objects in a namespace that does not exist or is terminating, and the deletion of
 /// the system namespaces.
+///
+/// kube-apiserver trusts its cache, so a delayed create can outlive its namespace there. Here the
+/// write compares the version of the namespace.
 public final class NamespaceLifecycle implements AdmissionPlugin {
     private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
+    private static final GroupResource EVENTS = new GroupResource("", "events");
     private static final Set<String> SYSTEM_NAMESPACES =
             Set.of("default", "kube-system", "kube-public");
 
@@ -30,6 +36,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
 
     private final Function<String, Optional<ObjectNode>> cached;
     private final Function<String, Optional<ObjectNode>> stored;
+    private final UnaryOperator<String> keys;
     private final InstantSource clock;
 
     /// The namespaces whose deletion was requested last, each with the time until which it is read
@@ -38,10 +45,13 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
 
     /// @param cached finds a namespace by its name, in a state that may be outdated
     /// @param stored finds its newest state
+    /// @param keys gives its key in the store
     public NamespaceLifecycle(
             Function<String, Optional<ObjectNode>> cached,
             Function<String, Optional<ObjectNode>> stored,
+            UnaryOperator<String> keys,
             InstantSource clock) {
+        this.keys = keys;
         this.cached = cached;
         this.stored = stored;
         this.clock = clock;
@@ -63,13 +73,43 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
         }
     }
 
+    /// Events get no guard: they expire, and often have a store of their own.
+    @Override
+    public List<WriteGuard> reserve(AdmissionRequest request) {
+        if (request.operation() != AdmissionRequest.Operation.CREATE
+                || request.namespace().isEmpty()
+                || request.resource().groupResource().equals(EVENTS)) {
+            return List.of();
+        }
+        ObjectMeta admitted = active(request, this::find);
+        return List.of(
+                WriteGuard.unchanged(
+                                keys.apply(request.namespace()),
+                                Long.parseLong(admitted.resourceVersion()))
+                        .renewedBy(() -> confirm(request, admitted.uid())));
+    }
+
+    /// The rights and policies of a namespace say nothing about its successor.
+    private long confirm(AdmissionRequest request, String uid) {
+        ObjectMeta newest = active(request, stored);
+        if (!newest.uid().equals(uid)) {
+            throw ApiErrors.retryLater(
+                    "namespace " + request.namespace() + " has been recreated; please try again");
+        }
+        return Long.parseLong(newest.resourceVersion());
+    }
+
     /// @param namespaces finds a namespace by its name
     public static void requireActive(
             AdmissionRequest request, Function<String, Optional<ObjectNode>> namespaces) {
-        String name = request.namespace();
-        if (name.isEmpty()) {
-            return;
+        if (!request.namespace().isEmpty()) {
+            var _ = active(request, namespaces);
         }
+    }
+
+    private static ObjectMeta active(
+            AdmissionRequest request, Function<String, Optional<ObjectNode>> namespaces) {
+        String name = request.namespace();
 
         ObjectNode namespace =
                 namespaces.apply(name).orElseThrow(() -> ApiErrors.notFound(NAMESPACES, name));
@@ -86,6 +126,7 @@ public final class NamespaceLifecycle implements AdmissionPlugin {
                             .formatted(name),
                     List.of(cause));
         }
+        return ObjectMeta.of(namespace);
     }
 
     /// Only the store is a reason to refuse: the cache lacks a namespace that was created a moment

@@ -97,6 +97,7 @@ public final class BuiltInKinds {
                 new NamespaceLifecycle(
                         name -> find(namespaceStore, name, new ReadVersion.Any()),
                         name -> find(namespaceStore, name, new ReadVersion.MostRecent()),
+                        name -> namespaceStore.key(new NamespacedName("", name)),
                         dependencies.clock());
         ResourceDependencies guarded =
                 namespaceLifecycle ? dependencies.withFirstPlugin(lifecycle) : dependencies;

@@ -27,6 +27,7 @@ class NamespaceLifecycleTest {
             new NamespaceLifecycle(
                     name -> Optional.ofNullable(cache.get(name)),
                     name -> Optional.ofNullable(namespaces.get(name)),
+                    name -> name,
                     () -> now);
 
     @Test

@@ -31,7 +31,7 @@ final class GuaranteedUpdate {
     private final StoredType type;
     private final StorageErrors errors;
     private final ObjectValues values;
-    private final ObjectCreation creation;
+    private final GuardedWriter writer;
     private final NamespacedName name;
     private final ObjectUpdate update;
 
@@ -62,13 +62,13 @@ final class GuaranteedUpdate {
         record Retry(State newer) implements AttemptResult {}
     }
 
-    /// @param creation writes the object
-    GuaranteedUpdate(ObjectCreation creation, NamespacedName name, ObjectUpdate update) {
-        this.keys = creation.keys();
-        this.type = creation.type();
-        this.errors = creation.errors();
-        this.values = creation.values();
-        this.creation = creation;
+    /// @param writer writes the object
+    GuaranteedUpdate(GuardedWriter writer, NamespacedName name, ObjectUpdate update) {
+        this.keys = writer.keys();
+        this.type = writer.type();
+        this.errors = writer.errors();
+        this.values = writer.values();
+        this.writer = writer;
         this.name = name;
         this.update = update;
     }
@@ -137,7 +137,7 @@ final class GuaranteedUpdate {
             }
             if (!present.isStale()) {
                 // An outdated schema may have pruned the change away.
-                creation.confirmDefinition();
+                writer.confirmDefinition();
                 return done(UpdateOutcome.Effect.UNCHANGED, value.at(state.revision()));
             }
         }
@@ -162,8 +162,8 @@ final class GuaranteedUpdate {
 
     private KeySpace.Attempt put(State state, byte[] bytes, List<WriteGuard> guards) {
         return state.object().isPresent()
-                ? creation.replace(name, bytes, state.revision(), guards)
-                : creation.put("update", name, bytes, guards);
+                ? writer.replace(name, bytes, state.revision(), guards)
+                : writer.create("update", name, bytes, guards);
     }
 
     private AttemptResult delete(State state, ObjectNode last, List<WriteGuard> guards) {

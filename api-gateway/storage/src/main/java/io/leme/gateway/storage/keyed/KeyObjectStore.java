@@ -39,7 +39,7 @@ public final class KeyObjectStore implements ObjectStore {
     private final ObjectValues values;
     private final StorageErrors errors;
     private final PageReader pages;
-    private final ObjectCreation creation;
+    private final GuardedWriter writer;
 
     /// A store whose values are plain JSON.
     ///
@@ -67,7 +67,7 @@ public final class KeyObjectStore implements ObjectStore {
         this.values = values;
         this.errors = new StorageErrors(type.resource());
         this.pages = new PageReader(keys, type, values, errors);
-        this.creation = new ObjectCreation(keys, type, errors, values, precondition);
+        this.writer = new GuardedWriter(keys, type, errors, values, precondition);
     }
 
     @Override
@@ -108,7 +108,7 @@ public final class KeyObjectStore implements ObjectStore {
                         values,
                         key(name),
                         value,
-                        bytes -> creation.put("create", name, bytes, guards));
+                        bytes -> writer.create("create", name, bytes, guards));
         return switch (write.attempt()) {
             case KeySpace.Attempt.Done(long revision) -> value.at(revision);
             case KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current) ->
@@ -120,13 +120,13 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public UpdateOutcome guaranteedUpdate(NamespacedName name, ObjectUpdate update) {
-        return new GuaranteedUpdate(creation, name, update).run(null);
+        return new GuaranteedUpdate(writer, name, update).run(null);
     }
 
     @Override
     public UpdateOutcome guaranteedUpdate(
             NamespacedName name, ApiObject cached, ObjectUpdate update) {
-        return new GuaranteedUpdate(creation, name, update).run(cached);
+        return new GuaranteedUpdate(writer, name, update).run(cached);
     }
 
     @Override
@@ -175,7 +175,7 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public void confirmDefinition() {
-        creation.confirmDefinition();
+        writer.confirmDefinition();
     }
 
     @Override

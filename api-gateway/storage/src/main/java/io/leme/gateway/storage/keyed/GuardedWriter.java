@@ -9,18 +9,19 @@ import io.leme.machinery.meta.status.ApiErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Writes the keys of objects, under the precondition of their type if it has one.
 ///
 /// @param precondition null if objects can always be written
-record ObjectCreation(
+record GuardedWriter(
         KeySpace keys,
         StoredType type,
         StorageErrors errors,
         ObjectValues values,
         @Nullable WritePrecondition precondition) {
-    /// Attempts before a write fails, because the definition changes all the time.
+    /// Attempts before a write fails, because a guarded key changes all the time.
     private static final int MAX_ATTEMPTS = 64;
 
     /// Writes a new object, if there is none of that name and all guards hold.
@@ -28,7 +29,12 @@ record ObjectCreation(
     /// @param operation verb for the error text
     /// @throws io.leme.machinery.meta.status.ApiException also when the precondition forbids the
     ///   create
-    KeySpace.Attempt put(
+    KeySpace.Attempt create(
+            String operation, NamespacedName name, byte[] value, List<WriteGuard> guards) {
+        return renewing(operation, 0, guards, all -> createOnce(operation, name, value, all));
+    }
+
+    private KeySpace.Attempt createOnce(
             String operation, NamespacedName name, byte[] value, List<WriteGuard> guards) {
         String key = type.keyPrefix() + name.path();
         WritePrecondition required = precondition;
@@ -65,26 +71,39 @@ record ObjectCreation(
     KeySpace.Attempt replace(
             NamespacedName name, byte[] value, long expected, List<WriteGuard> guards) {
         String key = type.keyPrefix() + name.path();
-        WritePrecondition required = precondition;
-        if (required == null) {
-            return errors.call("update", () -> keys.put(key, value, expected, guards));
+        List<WriteGuard> all = new ArrayList<>(guards);
+        if (precondition != null) {
+            all.add(
+                    WriteGuard.unchanged(type.definitionKey(), precondition.resourceVersion())
+                            .renewedBy(precondition::confirm));
         }
-        long version = required.resourceVersion();
+        return renewing(
+                "update",
+                expected,
+                all,
+                each -> errors.call("update", () -> keys.put(key, value, expected, each)));
+    }
+
+    /// Repeats a write that a guard has stopped, for as long as one of them can be renewed.
+    private KeySpace.Attempt renewing(
+            String operation,
+            long expected,
+            List<WriteGuard> first,
+            Function<List<WriteGuard>, KeySpace.Attempt> write) {
+        List<WriteGuard> guards = first;
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-            List<WriteGuard> all = new ArrayList<>(guards);
-            all.add(WriteGuard.unchanged(type.definitionKey(), version));
-            KeySpace.Attempt result =
-                    errors.call("update", () -> keys.put(key, value, expected, all));
-            boolean byGuard =
-                    result instanceof KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current)
-                            && current.filter(each -> each.modRevision() == expected).isPresent();
-            long newest = byGuard ? required.confirm() : version;
-            if (newest == version) {
+            KeySpace.Attempt result = write.apply(guards);
+            if (!(result instanceof KeySpace.Attempt.Lost(Optional<KeySpace.Entry> current))
+                    || current.map(KeySpace.Entry::modRevision).orElse(0L) != expected) {
                 return result;
             }
-            version = newest;
+            List<WriteGuard> renewed = guards.stream().map(WriteGuard::renewed).toList();
+            if (renewed.equals(guards)) {
+                return result;
+            }
+            guards = renewed;
         }
-        throw ApiErrors.serverTimeout(type.resource(), "update");
+        throw ApiErrors.serverTimeout(type.resource(), operation);
     }
 
     /// Checks the precondition for a decision that writes nothing.
