@@ -11,6 +11,7 @@ import io.leme.gateway.webhook.ServiceResolver;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.InstantSource;
 import java.util.Comparator;
@@ -32,6 +33,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
     private static final GroupVersionResource APIS =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
+    private final ObjectLookup objects;
     private final ServiceEndpoints services;
     private final ServiceResolver resolver;
     private final StatusEditor statuses;
@@ -53,6 +55,7 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
             Supplier<Optional<Identity>> identity,
             InstantSource clock,
             Consumer<List<Resource>> changed) {
+        this.objects = objects;
         this.services = new ServiceEndpoints(objects);
         this.resolver = resolver;
         this.statuses = statuses;
@@ -84,9 +87,14 @@ public final class RemoteServers implements RuleSink, AutoCloseable {
         return servers.values().stream().flatMap(each -> each.state().stream()).toList();
     }
 
-    /// Whether there is no server at all.
-    public boolean isEmpty() {
-        return byVersion.isEmpty();
+    /// Confirms in the store that a group and version which [#find] lacks has no server.
+    ///
+    /// @throws ApiException ServiceUnavailable if one has just been registered
+    public void requireAbsent(GroupVersion missing) {
+        var name = new NamespacedName("", missing.version() + "." + missing.group());
+        if (objects.find(APIS, name).flatMap(RemoteApi::of).isPresent()) {
+            throw ApiErrors.retryLater(name.name() + " is not served yet");
+        }
     }
 
     @Override

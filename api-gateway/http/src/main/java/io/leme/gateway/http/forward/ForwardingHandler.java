@@ -40,11 +40,11 @@ public record ForwardingHandler(
 
     @Override
     public Reply handle(Exchange exchange) {
-        if (servers.isEmpty()) {
-            return local.handle(exchange);
+        Optional<GroupVersion> foreign = groupVersion(exchange.info()).filter(isLocal.negate());
+        Optional<RemoteServer> server = foreign.flatMap(servers::find);
+        if (server.isEmpty()) {
+            foreign.ifPresent(servers::requireAbsent);
         }
-        Optional<RemoteServer> server =
-                groupVersion(exchange.info()).filter(isLocal.negate()).flatMap(servers::find);
         return server.isPresent() ? forward(exchange, server.get()) : local.handle(exchange);
     }
 

@@ -43,6 +43,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -68,6 +69,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
     final List<Resource> found = new CopyOnWriteArrayList<>();
     final AtomicBoolean storeFailsOnce = new AtomicBoolean();
     final AtomicInteger charged = new AtomicInteger();
+    final AtomicInteger statusEdits = new AtomicInteger();
     volatile String resourceList = LIST;
     volatile InetSocketAddress address;
     volatile Optional<ServiceBackend> simulated = Optional.empty();
@@ -77,7 +79,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
     private PkiDirectory pki;
     HttpsServer server;
     RemoteServers servers;
-    private ResourceInformer informer;
+    ResourceInformer informer;
     private ForwardingHandler handler;
 
     @BeforeEach
@@ -127,7 +129,11 @@ abstract class AggregatedServerFixture extends EngineFixture {
                 new RemoteServers(
                         lookup,
                         new Resolver(),
-                        lookup,
+                        (resource, name, edit) -> {
+                            OptionalLong version = lookup.edit(resource, name, edit);
+                            statusEdits.incrementAndGet();
+                            return version;
+                        },
                         () -> Optional.of(proxy.read()),
                         Clock.systemUTC(),
                         resources -> {

@@ -17,6 +17,7 @@ import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.option.ListOptions;
 import java.time.Duration;
 import java.util.List;
@@ -36,8 +37,8 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
     @Test
     void requestsReachTheServerInTheNameOfTheCaller() throws Exception {
         register("a.example");
-        assertEventually(() -> assertThat(send("GET", "")).isEqualTo("503 service unavailable\n"));
         assertEventually(() -> assertThat(condition()).startsWith("False ServiceNotFound"));
+        assertThat(send("GET", "")).isEqualTo("503 service unavailable\n");
         assertThat(send("/apis/a.example/v1//boats", "GET", "")).startsWith("503");
 
         createService();
@@ -77,9 +78,36 @@ class ForwardingHandlerTest extends AggregatedServerFixture {
     }
 
     @Test
+    void anApiServiceThatNoWatchHasReportedIsNotAbsent() throws Exception {
+        informer.close();
+        assertThat(send("GET", "")).isEqualTo("200 own");
+
+        register("a.example");
+
+        for (String path : List.of(BOATS, "/apis/a.example/v1")) {
+            assertThatThrownBy(() -> send(path, "GET", ""))
+                    .hasMessage("v1.a.example is not served yet");
+        }
+    }
+
+    @Test
+    void theStatusOfOneServerIsNotWrittenForItsSuccessor() {
+        informer.close();
+        register("a.example");
+        ObjectNode earlier = apis.get(name("", "v1.a.example"), "").copy();
+        earlier.withObject("/spec/service").put("name", "earlier");
+
+        servers.put("v1.a.example", earlier);
+
+        assertEventually(() -> assertThat(statusEdits).hasPositiveValue());
+        assertThat(condition()).isBlank();
+    }
+
+    @Test
     void groupsOfTheGatewayAreNotForwarded() throws Exception {
         register("apps");
-        assertEventually(() -> assertThat(servers.isEmpty()).isFalse());
+        assertEventually(
+                () -> assertThat(servers.find(new GroupVersion("apps", "v1"))).isPresent());
         assertThat(send("/apis/apps/v1/deployments", "GET", "")).isEqualTo("200 own");
     }
 
