@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The objects of a custom kind in one served version. Selectors see them as clients do, and
 /// watches belong to one generation of the definition.
+///
+/// No read hides a field that a newer definition has, because a client would write the object back
+/// without it.
 final class CustomObjectStore extends ConvertingStore {
     private final DefinitionGeneration generation;
     private final ConvertedSelection converted;
@@ -43,22 +46,23 @@ final class CustomObjectStore extends ConvertingStore {
         this.firstRevision = firstRevision;
     }
 
-    /// A newer definition may have the hidden fields, and a client would write the object back
-    /// without them.
     @Override
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
         Optional<ApiObject> stored = delegate.get(name, version);
         Optional<ApiObject> served = stored.map(codec::toServed);
-        if (version instanceof ReadVersion.MostRecent
-                && !served.equals(stored)
-                && stored.filter(codec::hidesFieldsOf).isPresent()) {
-            confirmDefinition();
-        }
+        stored.ifPresent(codec::doubts);
+        codec.resolveDoubts(delegate);
         return served;
     }
 
     @Override
     public ObjectPage list(ListQuery query) {
+        ObjectPage page = select(query);
+        codec.resolveDoubts(delegate);
+        return page;
+    }
+
+    private ObjectPage select(ListQuery query) {
         SelectionPredicate selection = query.selection();
         ReadVersion version = inGeneration(query.version());
         long limit =
@@ -92,6 +96,7 @@ final class CustomObjectStore extends ConvertingStore {
 
     @Override
     public ObjectWatch watch(WatchQuery query) {
+        codec.resolveDoubts(delegate);
         return new GenerationWatch(query);
     }
 
@@ -180,21 +185,29 @@ final class CustomObjectStore extends ConvertingStore {
 
         private @Nullable WatchSignal event(WatchSignal.Changed change) {
             try {
-                if (selects) {
-                    return converted.event(change, selection);
+                WatchSignal.Changed event =
+                        selects ? converted.event(change, selection) : convert(change);
+                if (change.type() != WatchSignal.ChangeType.DELETED
+                        && codec.doubts(change.object())) {
+                    // The store can't be asked on an event loop. The client's next request does
+                    // that.
+                    throw ApiErrors.expired("the definition of the object may have changed");
                 }
-                if (!blocks && codec.needsWebhook(change.object())) {
-                    // This may be an event loop. The client's next watch gets a thread.
-                    throw ApiErrors.expired(
-                            "the version of an object is not in status.storedVersions");
-                }
-                ApiObject object = codec.toServed(change.object());
-                return object.equals(change.object())
-                        ? change
-                        : new WatchSignal.Changed(change.type(), object);
+                return event;
             } catch (ApiException failure) {
                 return end(new WatchSignal.Failed(failure.status()));
             }
+        }
+
+        private WatchSignal.Changed convert(WatchSignal.Changed change) {
+            if (!blocks && codec.needsWebhook(change.object())) {
+                // This may be an event loop. The client's next watch gets a thread.
+                throw ApiErrors.expired("the version of an object is not in status.storedVersions");
+            }
+            ApiObject object = codec.toServed(change.object());
+            return object.equals(change.object())
+                    ? change
+                    : new WatchSignal.Changed(change.type(), object);
         }
 
         private WatchSignal end(WatchSignal signal) {

@@ -3,10 +3,12 @@ package io.leme.gateway.kind.custom;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ConvertedObjects;
 import io.leme.gateway.registry.VersionConversion;
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,12 @@ final class CustomResourceCodec implements VersionConversion {
     /// Whether a stored object in another version than the served one is to be expected.
     private volatile boolean mixed;
 
+    /// No object up to this revision was written under a newer `spec` of the definition.
+    private final AtomicLong confirmedRevision;
+
+    /// The revision of the newest object for which [#doubts] has held.
+    private final AtomicLong doubtedRevision = new AtomicLong();
+
     /// @param served an `apiVersion`
     /// @param storage likewise
     /// @param migrated whether the definition says that all objects are stored in the served
@@ -41,7 +49,9 @@ final class CustomResourceCodec implements VersionConversion {
             boolean skipsWebhook) {}
 
     /// @param schemas by `apiVersion`
-    CustomResourceCodec(Map<String, VersionSchema> schemas, Route route) {
+    /// @param revision of the definition
+    CustomResourceCodec(Map<String, VersionSchema> schemas, Route route, long revision) {
+        this.confirmedRevision = new AtomicLong(revision);
         this.schemas = schemas;
         this.route = route;
         this.served = Objects.requireNonNull(schemas.get(route.served));
@@ -51,7 +61,7 @@ final class CustomResourceCodec implements VersionConversion {
 
     /// For the history, which has the objects from before a migration too.
     CustomResourceCodec ofPast() {
-        var past = new CustomResourceCodec(schemas, route);
+        var past = new CustomResourceCodec(schemas, route, Long.MAX_VALUE);
         past.mixed = true;
         return past;
     }
@@ -77,12 +87,28 @@ final class CustomResourceCodec implements VersionConversion {
         return schema;
     }
 
-    /// Whether an object has fields that the schema of its version lacks.
-    boolean hidesFieldsOf(ApiObject stored) {
+    /// Whether an object suggests a newer definition: it was written after this one, and yet has
+    /// fields or a version that this one lacks. Cheap once the object has been converted.
+    boolean doubts(ApiObject stored) {
+        if (stored.resourceVersion() <= confirmedRevision.get() || stored.readError() != null) {
+            return false;
+        }
         VersionSchema schema = schemaOf(stored);
-        return schema != null
-                && !stored.isCompleteFor(schema)
-                && schema.pruning().complete(stored.copy());
+        if (schema != null
+                && (stored.isCompleteFor(schema) || !schema.pruning().complete(stored.copy()))) {
+            return false;
+        }
+        doubtedRevision.accumulateAndGet(stored.resourceVersion(), Math::max);
+        return true;
+    }
+
+    /// Confirms the definition in the store if an object has raised doubt about it.
+    void resolveDoubts(ObjectStore store) {
+        if (doubtedRevision.get() > confirmedRevision.get()) {
+            long revision = store.currentRevision();
+            store.confirmDefinition();
+            confirmedRevision.accumulateAndGet(revision, Math::max);
+        }
     }
 
     boolean needsWebhook(ApiObject stored) {
@@ -104,12 +130,15 @@ final class CustomResourceCodec implements VersionConversion {
 
     @Override
     public List<ApiObject> allToServed(List<ApiObject> stored) {
-        if (!mayBlock()) {
-            return ConvertedObjects.of(stored, this::toServed);
-        }
         // Only a webhook gains from getting many objects at once, at the price of more lists.
-        return ConvertedObjects.of(
-                route.conversion.allToServed(ConvertedObjects.of(stored, decoder)), this::pruned);
+        List<ApiObject> all =
+                mayBlock()
+                        ? ConvertedObjects.of(
+                                route.conversion.allToServed(ConvertedObjects.of(stored, decoder)),
+                                this::pruned)
+                        : ConvertedObjects.of(stored, this::toServed);
+        stored.forEach(this::doubts);
+        return all;
     }
 
     private ApiObject pruned(ApiObject converted) {

@@ -114,7 +114,8 @@ final class DefinitionGeneration {
                         route,
                         _ ->
                                 new ConvertedSelection(
-                                        new CustomResourceCodec(schemas, route), fields)));
+                                        new CustomResourceCodec(schemas, route, definitionRevision),
+                                        fields)));
     }
 
     /// Objects that were read before this revision were served with another schema.

@@ -98,6 +98,11 @@ final class HeapStoryServer implements StoryServer, ServiceResolver {
         return budget.residentBytes() + caches.historyBytes();
     }
 
+    /// Creates a key as another server would.
+    void store(String key, String json) {
+        keys.put(key, json.replace('\'', '"').getBytes(UTF_8), 0);
+    }
+
     int storeWatches() {
         return keys.openFeeds();
     }

@@ -3,15 +3,22 @@ package io.leme.gateway.kind.custom.story;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.kind.custom.story.StoryServer.Answer;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.option.ListOptions;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Requests that begin with a catalog from before the last change of a definition.
 class LaggingCatalogTest {
@@ -56,15 +63,36 @@ class LaggingCatalogTest {
         assertThat(answer.warnings()).isEmpty();
     }
 
-    @Test
-    void aFieldThatAnotherGatewayHasWrittenIsRead() {
+    @ParameterizedTest
+    @ValueSource(strings = {"/one", "", "?labelSelector=!absent"})
+    void aFieldThatAnotherGatewayHasWrittenIsRead(String suffix) {
         defineWithOneBoat();
         ResourceCatalog before = server.catalog();
         redefine(SMALL + ",'sail':{'type':'string'}");
         send("PATCH", BOATS + "/one", MERGE, "{'sail':'red'}");
         server.lagAt(before);
 
-        assertThat(send("GET", BOATS + "/one", JSON, "").body()).contains("\"sail\":\"red\"");
+        assertThat(send("GET", BOATS + suffix, JSON, "").body()).contains("\"sail\":\"red\"");
+    }
+
+    @Test
+    void aWatchHidesAFieldOnlyAfterItsDefinitionIsConfirmed() throws InterruptedException {
+        defineWithOneBoat();
+        Resource boats = server.resource(new GroupVersionResource("a.example", "v1", "boats"));
+        try (ObjectWatch watch = boats.watch("", ListOptions.ALL)) {
+            assertThat(watch.next()).isInstanceOf(WatchSignal.Changed.class);
+
+            server.store("/registry/a.example/boats/two", boat("two", "1,'sail':'red'"));
+
+            assertThat(watch.next())
+                    .isInstanceOfSatisfying(
+                            WatchSignal.Failed.class,
+                            end -> assertThat(end.status().code()).isEqualTo(410));
+        }
+        try (ObjectWatch watch = boats.watch("", ListOptions.ALL)) {
+            assertThat(List.of(watch.next(), watch.next()))
+                    .hasOnlyElementsOfType(WatchSignal.Changed.class);
+        }
     }
 
     @Test
