@@ -173,9 +173,9 @@ final class GarbageCollectorClient {
     ///   gone
     OwnerState stateOf(
             OwnerGraphNode.Owner owner, OwnerGraphNode dependent, Optional<Resource> former) {
+        Optional<Resource> current = resourceOf(owner);
         Resource resource =
-                resourceOf(owner)
-                        .or(() -> former.filter(each -> isWithdrawnKindOf(owner, each)))
+                current.or(() -> former.filter(each -> isWithdrawnKindOf(owner, each)))
                         .orElse(null);
         if (resource == null) {
             return OwnerState.UNKNOWN;
@@ -193,8 +193,9 @@ final class GarbageCollectorClient {
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
         }
-        // The kind may have been defined again, with another scope or plural.
-        resource.confirmDefinition();
+        // The kind may have been defined again, with another scope or plural. That does not move
+        // an owner away from where it was seen.
+        current.ifPresent(Resource::confirmDefinition);
         return OwnerState.ABSENT;
     }
 
