@@ -193,8 +193,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     /// The objects that tokens depend on, as the catalog serves them.
     ///
     /// @param writes false if the gateway changes nothing by itself
-    private record CatalogTokenObjects(CatalogLookup objects, boolean writes)
-            implements TokenObjects {
+    record CatalogTokenObjects(CatalogLookup objects, boolean writes) implements TokenObjects {
         private static final Logger LOG = LoggerFactory.getLogger(CatalogTokenObjects.class);
 
         @Override
