@@ -115,6 +115,7 @@ class RestoredStoreTest {
                                                 + lateVersion)
                                 .body())
                 .contains("\"code\":410");
+        assertThat(gateway.get("/kv/default/?watch=1&from=1000000").statusCode()).isEqualTo(410);
         create("new");
         assertThat(gateway.get(MAPS).body())
                 .contains("\"kept\"", "\"new\"")

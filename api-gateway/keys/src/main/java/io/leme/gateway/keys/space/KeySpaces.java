@@ -36,6 +36,7 @@ public final class KeySpaces implements AutoCloseable {
     private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
     private final PeriodicTask sweeps;
     private volatile long storeBytes;
+    private volatile boolean wentBack;
 
     private static final class InUse {
         private final NamespaceKeys keys;
@@ -115,7 +116,8 @@ public final class KeySpaces implements AutoCloseable {
                                                     context,
                                                     namespace,
                                                     this::eventBytes,
-                                                    this::storeBytes),
+                                                    this::storeBytes,
+                                                    wentBack),
                                             now));
         }
         known.usedNanos = now;
@@ -173,6 +175,9 @@ public final class KeySpaces implements AutoCloseable {
     }
 
     private void drop(String name, InUse space) {
+        if (space.keys.feed().wentBack()) {
+            wentBack = true;
+        }
         spaces.remove(name, space);
         space.keys.close();
     }

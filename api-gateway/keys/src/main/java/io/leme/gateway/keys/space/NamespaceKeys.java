@@ -32,6 +32,7 @@ public final class NamespaceKeys implements AutoCloseable {
     private final KeyFeed feed;
     private final KeyQuota quota;
     private final NamespaceLeases leases;
+    private final boolean afterRestore;
     private final Set<OpenCall> calls = new HashSet<>();
 
     /// The memory of the open calls and their watchers.
@@ -44,13 +45,16 @@ public final class NamespaceKeys implements AutoCloseable {
 
     /// @param eventBytes the limit of its recent events
     /// @param storeBytes the quota of the whole store
+    /// @param afterRestore whether the gateway has seen the store go back
     NamespaceKeys(
             SpaceContext context,
             ApiObject namespace,
             LongSupplier eventBytes,
-            LongSupplier storeBytes) {
+            LongSupplier storeBytes,
+            boolean afterRestore) {
         var layout = new SpaceLayout(context.root(), namespace.meta().uid());
         this.context = context;
+        this.afterRestore = afterRestore;
         this.guard = new NamespaceGuard(context, namespace);
         this.translation =
                 new KeyTranslation(layout, new LeaseIds(context.store(), layout, context.random()));
@@ -105,6 +109,11 @@ public final class NamespaceKeys implements AutoCloseable {
     public NamespaceHistory history(KeyCaller caller) {
         caller.requireHistory();
         return new NamespaceHistory(context.store(), guard, translation);
+    }
+
+    /// etcd lets a watch start in the future. After a restore, such a revision is a lost one.
+    boolean isLost(long startRevision) {
+        return afterRestore && startRevision > revision() + 1;
     }
 
     /// The current revision of the store.

@@ -42,6 +42,7 @@ public final class OpenCall implements AutoCloseable {
     private static final long SMALL_WRITE_BYTES = BYTES / 2;
 
     private static final int ATTEMPTS_TO_GROW = 10;
+    private static final String GONE_BACK = "the store has gone back; list the keys again";
 
     private final NamespaceKeys keys;
     private final KeyCaller caller;
@@ -137,7 +138,7 @@ public final class OpenCall implements AutoCloseable {
     /// @throws ApiException if the call has to end
     public void check() {
         if (keys.feed().wentBack()) {
-            throw ApiErrors.expired("the store has gone back; list the keys again");
+            throw ApiErrors.expired(GONE_BACK);
         }
         if (keys.isEnded()) {
             // Another key space may have the name by now, which the client finds when it comes
@@ -163,6 +164,9 @@ public final class OpenCall implements AutoCloseable {
                             wake();
                         });
         keys.feed().ensureRunning();
+        if (request.getStartRevision() > 0 && keys.isLost(request.getStartRevision())) {
+            throw ApiErrors.expired(GONE_BACK);
+        }
         synchronized (this) {
             if (closed) {
                 throw new InterruptedException("the call is closed");
