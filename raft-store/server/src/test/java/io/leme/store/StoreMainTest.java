@@ -62,6 +62,26 @@ class StoreMainTest {
         }
     }
 
+    @Test
+    void aMemberStartsAndStopsWhileNobodyReadsItsLog() throws Exception {
+        try (var systemd = NotifySocket.open()) {
+            ProcessBuilder builder = command(systemd);
+            builder.command().add("--log-outputs=stdout");
+            // Fills the pipe first.
+            builder.command()
+                    .addAll(0, List.of("sh", "-c", "head -c 65536 /dev/zero; exec \"$@\"", "sh"));
+            Process member = builder.redirectError(folder.resolve("log").toFile()).start();
+            started.add(member);
+
+            assertThat(systemd.through("READY=1")).isNotEmpty();
+
+            // `Process.destroy` would close the pipe.
+            assertThat(member.toHandle().destroy()).isTrue();
+            assertThat(member.waitFor(4, TimeUnit.MINUTES)).as("ended in time").isTrue();
+            assertThat(member.exitValue()).isZero();
+        }
+    }
+
     private static int terminate(Process process) throws InterruptedException {
         process.destroy();
         assertThat(process.waitFor(4, TimeUnit.MINUTES)).as("ended in time").isTrue();
@@ -69,6 +89,14 @@ class StoreMainTest {
     }
 
     private Process start(NotifySocket systemd) throws IOException {
+        ProcessBuilder builder = command(systemd);
+        builder.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
+        Process process = builder.start();
+        started.add(process);
+        return process;
+    }
+
+    private ProcessBuilder command(NotifySocket systemd) {
         String clientUrl = "http://127.0.0.1:" + FreePorts.take();
         String peerUrl = "http://127.0.0.1:" + FreePorts.take();
         var builder =
@@ -88,9 +116,6 @@ class StoreMainTest {
                         "--initial-cluster=default=" + peerUrl);
         builder.environment().put("NOTIFY_SOCKET", systemd.name());
         builder.environment().put("ROCKSDB_SHAREDLIB_DIR", folder.toString());
-        builder.redirectErrorStream(true).redirectOutput(folder.resolve("log").toFile());
-        Process process = builder.start();
-        started.add(process);
-        return process;
+        return builder;
     }
 }

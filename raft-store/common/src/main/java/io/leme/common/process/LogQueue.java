@@ -8,36 +8,39 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.LoggerFactory;
 
 /// Writes the log on a thread of its own, because its output may be on the disk that hangs, or in a
 /// pipe that nobody reads. Lines beyond [#MAX_BYTES] are dropped, and counted in a later line.
+/// Logback's `AsyncAppender` bounds no bytes, drops silently, and takes no lines after its flush.
 ///
 /// Threads: any. None waits for the output, except briefly when the process ends.
 public final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
     static final int MAX_BYTES = 1 << 20;
 
-    private static final long EVENT_BYTES = 512;
+    private static final int EVENT_BYTES = 512;
     private static final int TRACE_BYTES = 8 << 10;
     private static final String NAME = "queue";
-    private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+    private static final long MAX_WAIT_SECONDS = 1;
 
     private final Logger root;
     private final List<Appender<ILoggingEvent>> outputs = new ArrayList<>();
-
-    /// An event stays here until it is written.
-    private final Deque<ILoggingEvent> events = new ArrayDeque<>();
-
-    private long bytes;
-    private long dropped;
-    private boolean ending;
-    private boolean stuck;
+    private final ExecutorService writer =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().daemon().name("log-output").factory());
+    private final Semaphore room = new Semaphore(MAX_BYTES);
+    private final AtomicLong dropped = new AtomicLong();
+    private volatile boolean ending;
+    private volatile boolean stuck;
 
     /// Takes the place of the outputs of `context`.
     LogQueue(LoggerContext context) {
@@ -70,74 +73,52 @@ public final class LogQueue extends UnsynchronizedAppenderBase<ILoggingEvent> {
         super.start();
         outputs.forEach(root::detachAppender);
         root.addAppender(this);
-        Thread.ofPlatform().daemon().name("log-output").start(this::write);
+        // Starts the thread here, because it inherits the priority of the one that does.
+        writer.execute(() -> {});
     }
 
     @Override
     protected void append(ILoggingEvent event) {
         event.prepareForDeferredProcessing();
         var _ = event.getCallerData();
-        synchronized (this) {
-            if (!events.isEmpty() && bytes + sizeOf(event) > MAX_BYTES) {
-                dropped++;
-            } else {
-                add(event);
-            }
-            if (ending) {
-                end();
-            }
+        int bytes = Math.min(sizeOf(event), MAX_BYTES);
+        if (room.tryAcquire(bytes)) {
+            writer.execute(() -> write(event, bytes));
+        } else {
+            dropped.incrementAndGet();
+        }
+        if (ending) {
+            end();
         }
     }
 
-    private synchronized void add(ILoggingEvent event) {
-        events.addLast(event);
-        bytes += sizeOf(event);
-        notifyAll();
-    }
-
-    synchronized void end() {
+    void end() {
         ending = true;
-        long deadline = System.nanoTime() + MAX_WAIT.toNanos();
         try {
-            while (!events.isEmpty() && !stuck) {
-                TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
-                stuck = System.nanoTime() - deadline >= 0;
+            if (!stuck) {
+                var _ = writer.submit(() -> {}).get(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
             }
-        } catch (InterruptedException e) {
+        } catch (ExecutionException | TimeoutException _) {
+            stuck = true;
+        } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void write() {
+    private void write(ILoggingEvent event, int bytes) {
         try {
-            while (true) {
-                ILoggingEvent event = awaitFirst();
-                outputs.forEach(output -> output.doAppend(event));
-                removeFirst();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            outputs.forEach(output -> output.doAppend(event));
+        } finally {
+            room.release(bytes);
+        }
+        if (dropped.get() > 0 && room.availablePermits() > MAX_BYTES / 2) {
+            String line = " lines of the log were dropped, because its output was slow";
+            long count = dropped.getAndSet(0);
+            write(new LoggingEvent(Logger.FQCN, root, Level.WARN, count + line, null, null), 0);
         }
     }
 
-    private synchronized ILoggingEvent awaitFirst() throws InterruptedException {
-        while (events.isEmpty()) {
-            wait();
-        }
-        return events.getFirst();
-    }
-
-    private synchronized void removeFirst() {
-        bytes -= sizeOf(events.removeFirst());
-        if (dropped > 0 && bytes < MAX_BYTES / 2) {
-            String line = dropped + " lines of the log were dropped, because its output was slow";
-            dropped = 0;
-            add(new LoggingEvent(Logger.FQCN, root, Level.WARN, line, null, null));
-        }
-        notifyAll();
-    }
-
-    private static long sizeOf(ILoggingEvent event) {
+    private static int sizeOf(ILoggingEvent event) {
         return EVENT_BYTES
                 + String.valueOf(event.getFormattedMessage()).length()
                 + (event.getThrowableProxy() == null ? 0 : TRACE_BYTES);
