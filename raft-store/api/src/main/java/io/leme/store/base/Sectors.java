@@ -27,6 +27,15 @@ public final class Sectors {
         }
     }
 
+    /// Where the part behind the last unreadable page of a file begins; 0 if it has none.
+    public static long readableFrom(Source file, long size) throws IOException {
+        long from = 0;
+        for (long end; (end = from + readableBytes(file, from, size - from)) < size; ) {
+            from = Math.min(size, end + PAGE_BYTES);
+        }
+        return from;
+    }
+
     /// How many of the `bytes` at `from` lie before the first unreadable page.
     public static long readableBytes(Source file, long from, long bytes) throws IOException {
         ByteBuffer buffer = ByteBuffer.allocate(STEP_BYTES);

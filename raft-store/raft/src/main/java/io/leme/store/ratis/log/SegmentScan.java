@@ -63,12 +63,21 @@ record SegmentScan(
     /// The index of the record with which a file ends, whatever damage is before it. Empty if that
     /// record is not intact.
     static OptionalLong finalIndex(Path file) throws IOException {
-        requireSegmentSize(file, Files.size(file));
-        if (Sectors.hasUnreadable(file, 0, Files.size(file))) {
-            return OptionalLong.empty();
+        try (FileChannel channel = FileChannel.open(file)) {
+            requireSegmentSize(file, channel.size());
+            return finalIndex(channel::read, (int) channel.size());
         }
-        ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-        for (int at = HEADER.length; at < bytes.limit(); ) {
+    }
+
+    static OptionalLong finalIndex(Sectors.Source file, int size) throws IOException {
+        int from = (int) Math.max(HEADER.length, Sectors.readableFrom(file, size));
+        ByteBuffer bytes = ByteBuffer.allocate(Math.max(0, size - from));
+        while (bytes.hasRemaining()) {
+            if (file.read(bytes, from + bytes.position()) < 0) {
+                return OptionalLong.empty();
+            }
+        }
+        for (int at = 0; at < bytes.limit(); ) {
             Optional<LogRecord> found = LogRecord.at(bytes, at);
             at = found.map(LogRecord::end).orElse(at + 1);
             if (found.isPresent() && isZero(bytes, at, bytes.limit())) {

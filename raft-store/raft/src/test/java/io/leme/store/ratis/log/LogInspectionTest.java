@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.DamagedDataException;
+import io.leme.store.base.Sectors;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.Cluster;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -21,6 +24,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -242,6 +247,45 @@ class LogInspectionTest {
         assertThatThrownBy(() -> inspect(segment.getParent(), LogPosition.NONE))
                 .isInstanceOf(UnusableLogException.class)
                 .hasMessageContaining("intact up to entry 2 of 3");
+    }
+
+    /// Each read of a directory fails, as that of a bad sector does.
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void anUnreadableSegmentIsDamageAtTheStartAndForTheScrubber() throws IOException {
+        Files.delete(segment);
+        Files.createFile(Files.createDirectory(segment).resolve("gives it a size"));
+        var verification = new LogVerification(segment.getParent(), () -> 0, () -> 3);
+
+        assertThatThrownBy(() -> inspect(segment.getParent(), LogPosition.NONE))
+                .hasMessageContaining("not by a torn write")
+                .hasCauseInstanceOf(DamagedDataException.class);
+        assertThatThrownBy(() -> verification.run(_ -> Duration.ZERO))
+                .hasMessageContaining("has an unreadable sector")
+                .hasCauseInstanceOf(DamagedDataException.class);
+    }
+
+    /// A single member repairs its log only if it knows that the state has the last entry.
+    @Test
+    void theLastEntryIsFoundBehindAnUnreadableSector() throws IOException {
+        int padding = 3 * 4096;
+        // Not `whole`, which lacks the end of a checksum that ends with a zero.
+        byte[] records = Arrays.copyOf(whole, whole.length + Integer.BYTES);
+        byte[] file = ByteBuffer.allocate(padding + records.length).put(padding, records).array();
+
+        assertThat(SegmentScan.finalIndex(unreadableAt(4096, file), file.length)).hasValue(3);
+        assertThat(SegmentScan.finalIndex(unreadableAt(padding, file), file.length)).isEmpty();
+    }
+
+    private static Sectors.Source unreadableAt(int bad, byte[] file) {
+        return (target, position) -> {
+            int length = target.remaining();
+            if (position <= bad && bad < position + length) {
+                throw new IOException("Input/output error");
+            }
+            target.put(file, (int) position, length);
+            return length;
+        };
     }
 
     @Test
