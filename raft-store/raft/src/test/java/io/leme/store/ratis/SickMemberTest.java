@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Health.Part;
+import io.leme.store.ratis.health.HealthMonitor;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -63,6 +64,22 @@ class SickMemberTest {
             synchronized (old.division()) {
                 assertReplaced(cluster, old, Part.RAFT);
             }
+        }
+    }
+
+    /// A damaged or sick member would otherwise make way for it.
+    @Test
+    void nobodyCountsOnAMemberThatHasDiverged() {
+        try (Cluster cluster = Cluster.start(directory, 3)) {
+            Cluster.Node leader = cluster.leader();
+            var judge = (HealthMonitor) leader.log().health();
+            Cluster.Node follower = cluster.follower();
+            cluster.passTimeUnder(
+                    leader, "it is healthy", () -> judge.isHealthy(follower.member()));
+
+            ((HealthMonitor) follower.log().health()).watchLineage(() -> true);
+
+            cluster.passTimeUnder(leader, "it is unfit", () -> !judge.isHealthy(follower.member()));
         }
     }
 

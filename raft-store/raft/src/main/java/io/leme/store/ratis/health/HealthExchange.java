@@ -57,14 +57,7 @@ public final class HealthExchange {
         this.channels = channels;
         this.clock = clock;
         this.timeout = timeout;
-        own =
-                new HealthReport(
-                                leadership.self(),
-                                Set.of(HealthReport.Flag.HAS_ROOM),
-                                0,
-                                -1,
-                                Set.of())
-                        .encode();
+        own = HealthReport.unfit(leadership.self()).encode();
     }
 
     /// Serves the call of another member.

@@ -125,7 +125,9 @@ public final class HealthMonitor implements Health {
         HealthJudge.Judgment judgment = judge.judge(own, exchange.view(round));
         Verdict before = verdict;
         verdict = diverged.getAsBoolean() ? Verdict.DIVERGED : judgment.verdict();
-        exchange.send(judgment.report());
+        HealthReport report = judgment.report();
+        // Streams that were opened before the fork was known still carry reports.
+        exchange.send(verdict.isSick(Part.LINEAGE) ? HealthReport.unfit(report.member()) : report);
         if (judgment.needsSync() && !own.stalled().contains(Part.LOG)) {
             syncs.probeIfIdle();
         }

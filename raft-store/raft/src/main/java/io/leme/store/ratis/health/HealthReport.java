@@ -44,6 +44,11 @@ record HealthReport(
         unreached = Set.copyOf(unreached);
     }
 
+    /// Of a member on which nobody may count: before its first round, and when it has diverged.
+    static HealthReport unfit(long member) {
+        return new HealthReport(member, Set.of(Flag.HAS_ROOM), 0, -1, Set.of());
+    }
+
     /// Stands for a member that answers, but whose release has no reports.
     static HealthReport assumed(long member) {
         return new HealthReport(
