@@ -48,8 +48,20 @@ public final class LineageGuard {
         }
     }
 
+    void admitCandidate(PeerStream stream) {
+        requireReplayed();
+        admit(stream);
+    }
+
+    /// Until then, the state may be from before a fork.
+    private void requireReplayed() {
+        if (!replayed.getAsBoolean()) {
+            throw new StreamException(GrpcCode.UNAVAILABLE, "the member still replays its log");
+        }
+    }
+
     /// Refuses a caller with another past.
-    void admit(PeerStream stream) {
+    private void admit(PeerStream stream) {
         if (stream.lineage().filter(own.get()::contradicts).isPresent()) {
             throw otherPast();
         }
@@ -58,9 +70,7 @@ public final class LineageGuard {
     /// Called for the first message of a leader's call. The leader has sent its lineage when it
     /// began the call, which may be before it applied the first commands of its term.
     void admit(Leader leader, PeerStream stream) {
-        if (!replayed.getAsBoolean()) {
-            throw new StreamException(GrpcCode.UNAVAILABLE, "the member still replays its log");
-        }
+        requireReplayed();
         check(leader, stream);
         if (stream.lineage()
                 .filter(theirs -> own.get().isUnconfirmedBy(theirs, leader.term))

@@ -132,7 +132,7 @@ public final class RaftCallFilter {
         if (hasOtherOrigin(header, stream)) {
             throw LineageGuard.otherPast();
         }
-        lineage.admit(stream);
+        lineage.admitCandidate(stream);
     }
 
     private void admit(

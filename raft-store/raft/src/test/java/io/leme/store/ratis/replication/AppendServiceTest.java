@@ -2,6 +2,8 @@ package io.leme.store.ratis.replication;
 
 import static io.leme.store.ratis.replication.AppendSerializerTest.answering;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
@@ -14,6 +16,7 @@ import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
 import io.leme.store.ratis.transport.StreamException;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -31,6 +35,7 @@ import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.util.ProtoUtils;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +50,17 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
             new LinkedBlockingQueue<>();
     private final BlockingQueue<Long> broken = new LinkedBlockingQueue<>();
     private final Inbox replies = new Inbox();
+    private final AtomicBoolean replayed = new AtomicBoolean(true);
+    private final RaftCallFilter filter =
+            new RaftCallFilter(
+                    1,
+                    CLUSTER,
+                    Set.of(),
+                    OptionalLong::empty,
+                    new LineageGuard(() -> Lineage.NONE, replayed::get),
+                    () -> 0,
+                    _ -> Optional.empty(),
+                    Ticker.SYSTEM);
     @AutoClose private Loopback loopback;
 
     @Override
@@ -69,15 +85,7 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
         var service =
                 new AppendService(
                         this,
-                        new RaftCallFilter(
-                                1,
-                                CLUSTER,
-                                Set.of(),
-                                OptionalLong::empty,
-                                new LineageGuard(() -> Lineage.NONE, () -> true),
-                                () -> 0,
-                                _ -> Optional.empty(),
-                                Ticker.SYSTEM),
+                        filter,
                         new AppendSerializer(division, _ -> 0, _ -> false, new ManualTicker()),
                         new FollowerCommit(),
                         broken::add);
@@ -119,6 +127,22 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
         assertThat(broken.take()).isEqualTo(2);
     }
 
+    /// Its state may be from before a fork, so it would elect a member of another past.
+    @Test
+    void aMemberThatReplaysItsLogAdmitsNeitherLeaderNorCandidate() {
+        PeerStream stream = loopback.open(new Inbox());
+        List<ThrowingCallable> calls =
+                List.of(
+                        () -> filter.admitLeader(header(), 1, stream),
+                        () -> filter.admitCandidate(header(), 1, stream));
+
+        replayed.set(false);
+        calls.forEach(call -> assertThatThrownBy(call).hasMessageContaining("still replays"));
+
+        replayed.set(true);
+        calls.forEach(call -> assertThatCode(call).doesNotThrowAnyException());
+    }
+
     private PeerStream open(long term) throws InterruptedException {
         PeerStream stream = loopback.open(new Inbox());
         stream.send(heartbeat(term));
@@ -130,15 +154,17 @@ class AppendServiceTest implements RaftServerAsynchronousProtocol {
         stream.fail(new StreamException(GrpcCode.CANCELLED, "by the test"));
     }
 
+    private static RaftRpcRequestProto header() {
+        return RaftRpcRequestProto.newBuilder()
+                .setReplyId(PeerIds.peer(1).toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(PeerIds.group(CLUSTER)))
+                .build();
+    }
+
     private static OutboundMessage heartbeat(long term) {
-        var header =
-                RaftRpcRequestProto.newBuilder()
-                        .setReplyId(PeerIds.peer(1).toByteString())
-                        .setRaftGroupId(
-                                ProtoUtils.toRaftGroupIdProtoBuilder(PeerIds.group(CLUSTER)));
         return OutboundMessage.of(
                 AppendEntriesRequestProto.newBuilder()
-                        .setServerRequest(header)
+                        .setServerRequest(header())
                         .setLeaderTerm(term)
                         .build());
     }
