@@ -281,7 +281,9 @@ public final class Applier
 
     @Override
     public Lineage lineage() {
-        return cluster.lineage().at(applied());
+        // Read first: the origin of an empty state must not meet the position of its replacement.
+        LogPosition applied = applied();
+        return cluster.lineage().at(applied);
     }
 
     @Override
