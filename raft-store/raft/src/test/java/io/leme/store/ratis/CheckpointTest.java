@@ -8,6 +8,9 @@ import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReadIndex;
+import io.leme.store.ratis.checkpoint.RepairSource;
+import io.leme.store.ratis.config.RatisSettings;
+import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
@@ -16,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
@@ -189,6 +194,29 @@ class CheckpointTest {
         eventually("it follows the log", this::equalsTheLeader);
         assertThat(firstLogIndex(leader())).isEqualTo(earlier);
         assertThat(cluster.node(away).halts()).isEmpty();
+    }
+
+    /// The election writes a configuration that is newer than the copy.
+    @Test
+    void theCopyForARepairOutlastsAnElection() throws IOException {
+        int former = cluster.leaderAmong(cluster.others(away)).member();
+        int next = cluster.others(away).stream().filter(it -> it != former).findAny().orElseThrow();
+        RatisSettings settings = cluster.settings(away);
+        List<Member> sender = settings.members().stream().filter(it -> it.id() == former).toList();
+        List<Path> installed = new ArrayList<>();
+
+        try (var source = new RepairSource(settings, sender)) {
+            source.fetch(
+                    sender.getFirst(),
+                    _ -> {
+                        lead(next);
+                        write(1);
+                        eventually("the sender follows", () -> equal(former, next));
+                    },
+                    installed::add);
+        }
+
+        assertThat(installed).hasSize(1);
     }
 
     private void lead(int member) {
