@@ -15,6 +15,10 @@ import io.leme.store.mvcc.txn.LargeDeletion;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.storage.StateFormat;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +45,9 @@ public final class MemberLeases implements Leadership.Listener {
 
     private volatile @Nullable FormatUpgrade upgrade;
 
-    /// The latest check of a lease's size. Each waits for the one before, so one thread reads at a
-    /// time.
-    private CompletableFuture<?> checked = CompletableFuture.completedFuture(null);
+    /// The expiries of the present check that wait for the size of their lease. Used by the timer
+    /// thread alone.
+    private final Map<Long, CompletableFuture<Boolean>> unmeasured = new LinkedHashMap<>();
 
     /// Loads the leases of `state`, whose log must not be open yet.
     public MemberLeases(Applier state, Duration electionTimeout) {
@@ -106,24 +110,14 @@ public final class MemberLeases implements Leadership.Listener {
         if (formats == null || state.format() >= StateFormat.LARGE_DELETIONS) {
             return proposer.propose(expiry);
         }
-        CompletableFuture<Boolean> large =
-                checked.handleAsync(
-                        (_, _) -> isLarge(id), Thread.ofVirtual().name("lease-size")::start);
-        CompletableFuture<Result> expired =
-                large.thenCompose(raise ->
-                        raise
+        return unmeasured
+                .computeIfAbsent(id, _ -> new CompletableFuture<>())
+                .thenCompose(large ->
+                        large
                                 ? formats.raiseTo(StateFormat.LARGE_DELETIONS)
                                         .handle((_, _) -> expiry)
                                         .thenCompose(proposer::propose)
                                 : proposer.propose(expiry));
-        checked = large;
-        return expired;
-    }
-
-    private boolean isLarge(long lease) {
-        try (ReadView view = state.open()) {
-            return LargeDeletion.isNeededFor(lease, view.rows());
-        }
     }
 
     private void expire(PeriodicTasks tasks) {
@@ -131,6 +125,29 @@ public final class MemberLeases implements Leadership.Listener {
         if (clock.expireDue() && !suspended) {
             expiring = true;
             tasks.submitAfter(NEXT_BATCH, () -> expire(tasks));
+        }
+        if (!unmeasured.isEmpty()) {
+            var batch = new LinkedHashMap<>(unmeasured);
+            unmeasured.clear();
+            var _ =
+                    CompletableFuture.supplyAsync(
+                                    () -> largeAmong(batch.keySet()), Thread::startVirtualThread)
+                            .whenComplete((large, failure) ->
+                                    batch.forEach((id, result) -> {
+                                        var _ =
+                                                failure == null
+                                                        ? result.complete(large.contains(id))
+                                                        : result.completeExceptionally(failure);
+                                    }));
+        }
+    }
+
+    /// Reads for all expiries of a check at once, so that they are still proposed together.
+    private List<Long> largeAmong(Set<Long> leases) {
+        try (ReadView view = state.open()) {
+            return leases.stream()
+                    .filter(id -> LargeDeletion.isNeededFor(id, view.rows()))
+                    .toList();
         }
     }
 
