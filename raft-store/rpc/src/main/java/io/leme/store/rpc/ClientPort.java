@@ -1,5 +1,6 @@
 package io.leme.store.rpc;
 
+import io.grpc.ClientInterceptors;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.leme.common.process.ProcessMetric;
@@ -125,7 +126,7 @@ public final class ClientPort implements AutoCloseable {
                         settings.cluster().electionTimeout(),
                         services.extension()::staleness);
         grpc = new GrpcServices(settings, services, environment, streams);
-        List<ServerServiceDefinition> basic = grpc.basic(responses::isFull);
+        List<ServerServiceDefinition> basic = grpc.basic(responses);
         loopbacks.add(grpc.recipeLoopback(basic));
         definitions = grpc.withRecipes(basic, loopbacks.getFirst());
         CallMetrics metrics = grpc.metrics(definitions);
@@ -230,6 +231,7 @@ public final class ClientPort implements AutoCloseable {
                 definitions.stream().map(MalformedRequests::guarded).toList();
         List<ServerInterceptor> interceptors = grpc.authorization(CommonName::of);
         interceptors.addAll(commonInterceptors);
+        interceptors.add(new ResponseAdmission(responses));
         UnaryMethods unary = new UnaryMethods(guarded, interceptors, traffic);
         return listeners.listen(
                 "--listen-client-urls",
@@ -290,7 +292,8 @@ public final class ClientPort implements AutoCloseable {
         boolean certificatesNameUsers = settings.member().security().certificatesNameUsers();
         return Optional.of(
                 new JsonGateway(
-                        loopback.channel(),
+                        ClientInterceptors.intercept(
+                                loopback.channel(), new ResponseAdmission(responses)),
                         () -> certificatesNameUsers && services.callers().isAuthOn()));
     }
 

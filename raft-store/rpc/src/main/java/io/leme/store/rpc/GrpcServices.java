@@ -31,11 +31,11 @@ import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.history.HistoryService;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
-import io.leme.store.rpc.http2.ResponseAdmission;
 import io.leme.store.rpc.kv.BatchService;
 import io.leme.store.rpc.kv.EventLoopReads;
 import io.leme.store.rpc.kv.KvService;
 import io.leme.store.rpc.kv.RangeHandler;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.limit.SharedMethods;
 import io.leme.store.rpc.recipe.ElectionService;
 import io.leme.store.rpc.recipe.LockService;
@@ -145,15 +145,15 @@ final class GrpcServices {
     }
 
     /// All services but locks and elections.
-    List<ServerServiceDefinition> basic(BooleanSupplier responseMemoryFull) {
+    List<ServerServiceDefinition> basic(ResponseMemory responses) {
         ResponseHeaderFactory headers =
                 new ResponseHeaderFactory(
                         settings.cluster().clusterId(),
                         environment.leadership(),
                         environment.views());
         List<ServerServiceDefinition> all = new ArrayList<>();
-        all.addAll(keyValues(headers, responseMemoryFull));
-        otherServices(headers).forEach(service -> all.add(service.bindService()));
+        all.addAll(keyValues(headers, responses::isFull));
+        otherServices(headers, responses).forEach(service -> all.add(service.bindService()));
         reflection().forEach(service -> all.add(service.bindService()));
         return services.extension().apply(all.stream().map(SharedMethods::of).toList(), headers);
     }
@@ -190,7 +190,8 @@ final class GrpcServices {
         return List.of(keyValues.bind(ranges), history.bindService());
     }
 
-    private List<BindableService> otherServices(ResponseHeaderFactory headers) {
+    private List<BindableService> otherServices(
+            ResponseHeaderFactory headers, ResponseMemory responses) {
         WatchService.ProgressTimer timer =
                 new WatchService.ProgressTimer(
                         settings.member().watchProgressInterval(),
@@ -199,7 +200,13 @@ final class GrpcServices {
         MaintenanceServices maintenanceServices = services.maintenanceServices();
         var watches =
                 new WatchService(
-                        services.watches(), services.callers(), headers, streams, timer, meter);
+                        services.watches(),
+                        services.callers(),
+                        headers,
+                        streams,
+                        timer,
+                        meter,
+                        responses);
         return List.of(
                 () -> ServerInterceptors.intercept(watches, services.lineage()),
                 new LeaseService(
@@ -350,7 +357,6 @@ final class GrpcServices {
                 .map(traces -> new TracingInterceptor(traces, current, environment.ticker()))
                 .ifPresent(all::add);
         all.add(new MessageStreamInterceptor());
-        all.add(new ResponseAdmission());
         return all;
     }
 

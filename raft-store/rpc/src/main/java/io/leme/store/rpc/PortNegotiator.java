@@ -116,7 +116,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
             GrpcHttp2ConnectionHandler grpc,
             @Nullable SSLSession session) {
         Channel channel = current.channel();
-        MessageStreamFactory streams = new MessageStreamFactory(grpc, traffic);
+        MessageStreamFactory streams = new MessageStreamFactory(grpc, traffic, responses);
         ResponseMemory.Account unread = ResponseScheduler.install(grpc, channel, responses);
         var share = new ConnectionShare(channel.eventLoop(), unread::isFull);
         Attributes.Builder attributesBuilder =

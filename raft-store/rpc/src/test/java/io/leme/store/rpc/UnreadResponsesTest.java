@@ -44,7 +44,8 @@ class UnreadResponsesTest {
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty.NettyServerHandler");
 
     private final List<EmbeddedConnection> connections = new ArrayList<>();
-    private final ResponseMemory memory = new ResponseMemory(LIMIT, bytes -> buffered() > bytes);
+    private final ResponseMemory memory =
+            new ResponseMemory(LIMIT, bytes -> buffered() > bytes, _ -> true, LIMIT);
     private EmbeddedGrpcPort port;
 
     /// The limit of a request is the size of its response. A serializable one asks for memory

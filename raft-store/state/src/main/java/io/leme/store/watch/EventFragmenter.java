@@ -19,7 +19,7 @@ final class EventFragmenter {
     /// @param revision for the response header
     boolean offer(HubWatcher watcher, RevisionBatcher.Piece piece, long revision) {
         WatchSendQueue queue = watcher.stream.sendQueue;
-        if (!queue.takesEvents()) {
+        if (!queue.takesEvents(piece.events())) {
             watcher.next = piece.first();
             return false;
         }

@@ -40,8 +40,10 @@ final class WatchSendQueue {
     }
 
     /// Returns false when the queue is full.
-    boolean takesEvents() {
-        return bytes < MOST_BYTES && !lacksSharedMemory();
+    boolean takesEvents(EventBatch events) {
+        return bytes < MOST_BYTES
+                && !lacksSharedMemory()
+                && (!all.isFull() || sink.hasRoomFor(events));
     }
 
     /// Sends or queues the message, even when the queue is full.
@@ -49,7 +51,7 @@ final class WatchSendQueue {
         if (ended) {
             return;
         }
-        if (waiting.isEmpty() && sink.isReady()) {
+        if (waiting.isEmpty() && canSend(message)) {
             send(message);
             return;
         }
@@ -67,7 +69,7 @@ final class WatchSendQueue {
 
     /// Sends queued messages as long as the client is ready.
     void drain() {
-        while (!waiting.isEmpty() && sink.isReady()) {
+        while (!waiting.isEmpty() && canSend(waiting.element().message)) {
             send(remove());
         }
         if (waiting.isEmpty()) {
@@ -93,6 +95,12 @@ final class WatchSendQueue {
             all.release(events.batch());
         }
         return head.message;
+    }
+
+    private boolean canSend(WatchMessage message) {
+        return sink.isReady()
+                && (!(message instanceof WatchMessage.Events events)
+                        || sink.hasRoomFor(events.batch()));
     }
 
     private boolean lacksSharedMemory() {

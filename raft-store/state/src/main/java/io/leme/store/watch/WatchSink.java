@@ -6,6 +6,12 @@ public interface WatchSink {
     /// [HubWatchStream#ready] when that is over.
     boolean isReady();
 
+    /// Whether a ready sink has the memory to send `events`. If not, it is not ready until there is
+    /// some again.
+    default boolean hasRoomFor(EventBatch events) {
+        return true;
+    }
+
     /// Sends a message, which may be buffered until the next [#flush].
     void send(WatchMessage message);
 

@@ -8,6 +8,7 @@ final class RecordingSink implements WatchSink {
     private final boolean quick;
     private final List<WatchMessage> received = new ArrayList<>();
     private volatile boolean ready = true;
+    private volatile int room = Integer.MAX_VALUE;
     private int asked;
     private Object connection = this;
 
@@ -50,6 +51,15 @@ final class RecordingSink implements WatchSink {
     @Override
     public synchronized void requestMore() {
         asked++;
+    }
+
+    @Override
+    public boolean hasRoomFor(EventBatch events) {
+        return events.bytes() <= room;
+    }
+
+    void setRoom(int bytes) {
+        room = bytes;
     }
 
     void setReady(boolean value) {

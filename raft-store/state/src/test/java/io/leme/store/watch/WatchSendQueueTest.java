@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,14 +35,14 @@ class WatchSendQueueTest {
     void onlyAReadyClientGetsEventsUntilMemoryReturns() {
         first.add(events(2000));
 
-        assertThat(second.takesEvents()).isFalse();
+        assertThat(second.takesEvents(events(1).batch())).isFalse();
         client.setReady(true);
-        assertThat(second.takesEvents()).isTrue();
+        assertThat(second.takesEvents(events(1).batch())).isTrue();
         client.setReady(false);
         second.add(events(10));
-        assertThat(second.takesEvents()).isFalse();
+        assertThat(second.takesEvents(events(1).batch())).isFalse();
         first.clear();
-        assertThat(second.takesEvents()).isTrue();
+        assertThat(second.takesEvents(events(1).batch())).isTrue();
         second.add(events(2000));
         client.setReady(true);
         second.drain();
@@ -54,13 +55,29 @@ class WatchSendQueueTest {
         var other = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
         greedy.add(events(1000));
         other.add(events(400));
-        assertThat(greedy.takesEvents()).isFalse();
-        assertThat(other.takesEvents()).isTrue();
+        assertThat(greedy.takesEvents(events(1).batch())).isFalse();
+        assertThat(other.takesEvents(events(1).batch())).isTrue();
 
         other.add(events(100));
-        assertThat(other.takesEvents()).isFalse();
+        assertThat(other.takesEvents(events(1).batch())).isFalse();
         greedy.clear();
-        assertThat(other.takesEvents()).isTrue();
+        assertThat(other.takesEvents(events(1).batch())).isTrue();
+    }
+
+    @Test
+    void eventsWaitInOrderForTheMemoryOfAReadyClient() {
+        client.setReady(true);
+        client.setRoom(100);
+        List<WatchMessage> messages = List.of(events(2000), events(1));
+        messages.forEach(first::add);
+        first.drain();
+
+        assertThat(client.take()).isEmpty();
+        assertThat(second.takesEvents(events(101).batch())).isFalse();
+        assertThat(second.takesEvents(events(1).batch())).isTrue();
+        client.setRoom(2000);
+        first.drain();
+        assertThat(client.take()).isEqualTo(messages);
     }
 
     private static WatchMessage.Events events(int bytes) {

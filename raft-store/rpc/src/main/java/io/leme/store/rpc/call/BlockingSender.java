@@ -8,7 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// Sends a stream no faster than its client reads it: [#send] blocks until the client is ready.
+/// Sends a stream no faster than its client reads it: [#awaitClient] blocks until the client is
+/// ready.
 ///
 /// Threads: created on the thread that brings the call; used by one other thread, which may block.
 public final class BlockingSender<RespT> {
@@ -20,16 +21,6 @@ public final class BlockingSender<RespT> {
         this.observer = (ServerCallStreamObserver<RespT>) observer;
         this.observer.setOnReadyHandler(this::signal);
         this.observer.setOnCancelHandler(this::signal);
-    }
-
-    /// Returns when the client is ready again, so that the caller builds no further message on the
-    /// heap for a client that does not read.
-    ///
-    /// @throws StatusException when the client has disconnected
-    public void send(RespT message) throws StatusException {
-        awaitClient();
-        observer.onNext(message);
-        awaitClient();
     }
 
     /// Blocks until the client is ready.

@@ -1,8 +1,9 @@
 package io.leme.store.rpc.http2;
 
-import io.leme.store.rpc.limit.DirectMemory;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallTraffic.SentMessages;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.CompositeByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.util.ReferenceCountUtil;
@@ -36,10 +37,14 @@ public final class MessageStream {
     /// a system call.
     private static final int SHARED_FLUSH_BYTES = 16 * 1024;
 
+    /// Large messages take buffers of this size, because a pool may have room but no larger gap.
+    private static final int PIECE_BYTES = 1 << 20;
+
     private final ChannelHandlerContext context;
     private final Http2ConnectionHandler handler;
     private final int id;
     private final SentMessages sent;
+    private final ResponseMemory memory;
     private final AtomicLong unwrittenBytes = new AtomicLong();
     private volatile Runnable readyHandler = () -> {};
     private volatile Runnable failureHandler = () -> {};
@@ -56,11 +61,13 @@ public final class MessageStream {
             ChannelHandlerContext context,
             Http2ConnectionHandler handler,
             int id,
-            SentMessages sent) {
+            SentMessages sent,
+            ResponseMemory memory) {
         this.context = context;
         this.handler = handler;
         this.id = id;
         this.sent = sent;
+        this.memory = memory;
     }
 
     boolean isOnEventLoop() {
@@ -104,36 +111,52 @@ public final class MessageStream {
     public void send(int bytes, Runnable writer) {
         unwrittenBytes.addAndGet(bytes);
         execute(() -> {
-            ByteBuf encoded = failed ? null : encode(bytes, writer);
-            if (encoded != null) {
-                write(encoded, bytes);
+            if (!failed && !tryWrite(bytes, writer)) {
+                failed = true;
+                failureHandler.run();
             }
         });
     }
 
     // After any failure, the client must not get later messages.
     @SuppressWarnings("IllegalCatch")
-    private @Nullable ByteBuf encode(int bytes, Runnable writer) {
-        if (!DirectMemory.hasRoom(bytes)) {
-            failed = true;
-            failureHandler.run();
-            return null;
-        }
-        ByteBuf open = null;
+    private boolean tryWrite(int bytes, Runnable writer) {
         try {
-            open = context.alloc().directBuffer(bytes);
-            batch = open;
+            if (!memory.admit(bytes, () -> batch = allocate(bytes)) || batch == null) {
+                return false;
+            }
             messages = 0;
             writer.run();
-            return open;
         } catch (RuntimeException | Error e) {
             LOG.warn("a stream ends: its messages could not be written", e);
-            ReferenceCountUtil.release(open);
-            failed = true;
-            failureHandler.run();
-            return null;
-        } finally {
+            ReferenceCountUtil.release(batch);
             batch = null;
+            return false;
+        }
+        ByteBuf encoded = Objects.requireNonNull(batch);
+        batch = null;
+        write(encoded, bytes);
+        return true;
+    }
+
+    /// Returns null if there is no memory, which the member survives as it does any refusal.
+    private @Nullable ByteBuf allocate(int bytes) {
+        CompositeByteBuf pieces = null;
+        try {
+            if (bytes <= 2 * PIECE_BYTES) {
+                return context.alloc().directBuffer(bytes);
+            }
+            pieces = context.alloc().compositeDirectBuffer(Integer.MAX_VALUE);
+            while (pieces.capacity() < bytes) {
+                pieces.addComponent(
+                        context.alloc()
+                                .directBuffer(PIECE_BYTES, PIECE_BYTES)
+                                .writerIndex(PIECE_BYTES));
+            }
+            return pieces;
+        } catch (OutOfMemoryError noBuffer) {
+            ReferenceCountUtil.release(pieces);
+            return null;
         }
     }
 

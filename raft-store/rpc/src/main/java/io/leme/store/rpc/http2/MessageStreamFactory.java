@@ -2,6 +2,7 @@ package io.leme.store.rpc.http2;
 
 import io.grpc.Attributes;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
@@ -15,12 +16,15 @@ public final class MessageStreamFactory {
 
     private final GrpcHttp2ConnectionHandler handler;
     private final CallTraffic traffic;
+    private final ResponseMemory memory;
     private @Nullable ChannelHandlerContext context;
     private int startingStream;
 
-    public MessageStreamFactory(GrpcHttp2ConnectionHandler handler, CallTraffic traffic) {
+    public MessageStreamFactory(
+            GrpcHttp2ConnectionHandler handler, CallTraffic traffic, ResponseMemory memory) {
         this.handler = handler;
         this.traffic = traffic;
+        this.memory = memory;
     }
 
     /// Has to be called before gRPC starts the call of `stream`, and [#callStarted] afterwards.
@@ -39,6 +43,6 @@ public final class MessageStreamFactory {
         if (known == null) {
             throw new IllegalStateException("no call is being started");
         }
-        return new MessageStream(known, handler, startingStream, traffic.counter(method));
+        return new MessageStream(known, handler, startingStream, traffic.counter(method), memory);
     }
 }

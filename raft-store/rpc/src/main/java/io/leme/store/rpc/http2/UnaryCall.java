@@ -10,7 +10,6 @@ import io.grpc.netty.CallHeaders;
 import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.http2.UnaryMethods.Method;
-import io.leme.store.rpc.limit.DirectMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -155,9 +154,7 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
         ByteBuf buffer = null;
         try (InputStream bytes = method.descriptor().streamResponse(response)) {
             int length = bytes.available();
-            if (!DirectMemory.hasRoom(length)) {
-                return;
-            }
+
             buffer = streams.buffer(MessageStream.PREFIX_BYTES + length);
             buffer.writeByte(0).writeInt(length);
             ((Drainable) bytes).drainTo(new ByteBufOutputStream(buffer));

@@ -28,7 +28,6 @@ import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.limit.ConnectionShare;
-import io.leme.store.rpc.limit.DirectMemory;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
@@ -60,7 +59,7 @@ public final class RangeHandler {
     private final EventLoopReads eventLoopReads;
     private final CurrentStages current;
     private final BooleanSupplier responseMemoryFull;
-    private final Object streamAdmission = new Object();
+
     private final ChunkPool chunks = ChunkPool.sizedForHeap();
     private final BytePool heapRanges = new BytePool(StoreBudget.ofHeap().rangeBytes());
 
@@ -234,8 +233,7 @@ public final class RangeHandler {
                                 chunks,
                                 STREAM_MESSAGE_BYTES,
                                 meteredUntilCallEnds(),
-                                roomForMessages(),
-                                streamAdmission));
+                                roomForMessages()));
         BlockingCall.start(pieces, observer);
     }
 
@@ -244,9 +242,7 @@ public final class RangeHandler {
     private LongPredicate roomForMessages() {
         if (!LoopbackServer.isCurrentCallInProcess()) {
             BooleanSupplier full = ConnectionShare.responsesFull(responseMemoryFull);
-            return bytes ->
-                    bytes <= BytePool.SMALL_BYTES
-                            || (!full.getAsBoolean() && DirectMemory.hasRoom(bytes));
+            return bytes -> bytes <= BytePool.SMALL_BYTES || !full.getAsBoolean();
         }
         BytePool.Claim claim = claimUntilCallEnds();
         var largest = new AtomicLong();

@@ -47,7 +47,6 @@ record RangeStreamSender(
     ///
     /// @param metered reserves the memory of the keys that a sink takes, until the call ends
     /// @param room admits a message of so many bytes, after the previous one was taken
-    /// @param admission the lock of all streams under which a message is admitted and buffered
     record Output(
             BlockingSender<BufferedRangeResponse> sender,
             StreamObserver<BufferedRangeResponse> observer,
@@ -55,8 +54,7 @@ record RangeStreamSender(
             ChunkPool chunks,
             int messageBytes,
             UnaryOperator<KeySink> metered,
-            LongPredicate room,
-            Object admission) {}
+            LongPredicate room) {}
 
     @Override
     public void send() throws StatusException {
@@ -71,7 +69,7 @@ record RangeStreamSender(
                         .build();
         long revision = request.revision() > 0 ? request.revision() : counted.revision();
         if (request.countOnly() || counted.count() == 0) {
-            output.sender.send(
+            output.observer.onNext(
                     new BufferedRangeResponse(last, new EncodedKeyValues(output.chunks)));
         } else if (request.target() == SortTarget.KEY) {
             sendKeys(revision, more ? request.limit() : counted.count(), last);
@@ -168,13 +166,12 @@ record RangeStreamSender(
                     RangeResponse rest =
                             read.test(view, keys) ? last : RangeResponse.getDefaultInstance();
                     var sent = new Sent(keys.count(), keys.bytes(), keys.lastKey());
-                    synchronized (output.admission) {
-                        if (!output.room.test(sent.bytes)) {
-                            keys.release();
-                            throw new StoreErrorException(StoreError.NO_ROOM_FOR_ANSWER);
-                        }
-                        output.observer.onNext(new BufferedRangeResponse(rest, keys));
+
+                    if (!output.room.test(sent.bytes)) {
+                        keys.release();
+                        throw new StoreErrorException(StoreError.NO_ROOM_FOR_ANSWER);
                     }
+                    output.observer.onNext(new BufferedRangeResponse(rest, keys));
                     return sent;
                 };
         output.sender.awaitClient();

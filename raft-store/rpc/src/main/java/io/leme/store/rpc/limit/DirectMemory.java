@@ -1,7 +1,7 @@
 package io.leme.store.rpc.limit;
 
-import io.leme.store.base.BytePool;
 import io.leme.store.base.NativeBudget;
+import io.leme.store.base.StoreBudget;
 import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.util.internal.PlatformDependent;
 import java.lang.management.BufferPoolMXBean;
@@ -22,10 +22,8 @@ public final class DirectMemory {
 
     private DirectMemory() {}
 
-    /// Whether a response of `bytes` may be buffered. Small ones always may.
-    public static boolean hasRoom(long bytes) {
-        return bytes < BytePool.SMALL_BYTES
-                || !(exceeds(LIMIT_BYTES / 3 * 2 - bytes) || isFragmented());
+    private static boolean fits(long bytes) {
+        return !(exceeds(LIMIT_BYTES / 3 * 2 - bytes) || isFragmented());
     }
 
     /// Buffers of a megabyte leave gaps in the pool's chunks, and the pool has neighbours. With
@@ -37,7 +35,11 @@ public final class DirectMemory {
     /// Unread responses may take half of it, and at most 1 GiB, because the length of one response
     /// is a 31-bit number.
     public static ResponseMemory forResponses() {
-        return new ResponseMemory(Math.min(1L << 30, LIMIT_BYTES / 2), DirectMemory::exceeds);
+        return new ResponseMemory(
+                Math.min(1L << 30, LIMIT_BYTES / 2),
+                DirectMemory::exceeds,
+                DirectMemory::fits,
+                StoreBudget.ofHeap().watchQueueBytes());
     }
 
     /// The size of the pool is checked first, because it is cheaper to get.

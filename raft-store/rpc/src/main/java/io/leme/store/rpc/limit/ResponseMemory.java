@@ -2,12 +2,18 @@ package io.leme.store.rpc.limit;
 
 import io.leme.store.base.BytePool;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongPredicate;
 
-/// The direct memory in which responses wait until their clients have read them.
+/// The account of the memory in which responses wait until their clients have read them. Each large
+/// one is [admitted][#admit] before it is buffered in direct memory; ranges stop earlier, when that
+/// memory [#isFull]. Messages on their way to a client in this process, such as the JSON gateway,
+/// [hold heap][#holdHeap].
 ///
 /// One connection may fill it. Its unread responses then don't count against other connections, up
 /// to a *reserve* of a quarter beyond the limit. A connection has to leave half as much of the
@@ -25,13 +31,80 @@ public final class ResponseMemory {
     private final long limitBytes;
     private final long reserveBytes;
     private final LongPredicate exceeds;
+    private final LongPredicate fits;
+    private final long heapLimitBytes;
     private final AtomicLong unreadBytes = new AtomicLong();
+    private final AtomicLong admittedBytes = new AtomicLong();
+
+    /// In the order of their arrival. Its monitor also guards `heapBytes`.
+    private final Set<Runnable> waitingForHeap = new LinkedHashSet<>();
+
+    private long heapBytes;
 
     /// @param exceeds tests whether all buffers together exceed the given number of bytes
-    public ResponseMemory(long limitBytes, LongPredicate exceeds) {
+    /// @param fits tests whether so many more bytes can be allocated
+    public ResponseMemory(
+            long limitBytes, LongPredicate exceeds, LongPredicate fits, long heapLimitBytes) {
         this.limitBytes = limitBytes;
         this.reserveBytes = limitBytes / 4;
         this.exceeds = exceeds;
+        this.fits = fits;
+        this.heapLimitBytes = heapLimitBytes;
+    }
+
+    /// Runs `buffering`, unless its `bytes` don't fit beside the buffers and the responses that are
+    /// being buffered. Small responses always fit.
+    public boolean admit(long bytes, Runnable buffering) {
+        if (bytes < BytePool.SMALL_BYTES) {
+            buffering.run();
+            return true;
+        }
+        try {
+            if (!fits.test(admittedBytes.addAndGet(bytes))) {
+                return false;
+            }
+            buffering.run();
+            return true;
+        } finally {
+            admittedBytes.addAndGet(-bytes);
+        }
+    }
+
+    /// Whether one more message of any size may hold heap. If not, `retry` runs once when that has
+    /// changed, and must not block.
+    public boolean hasHeap(Runnable retry) {
+        synchronized (waitingForHeap) {
+            if (heapBytes >= heapLimitBytes) {
+                waitingForHeap.add(retry);
+            }
+            return heapBytes < heapLimitBytes;
+        }
+    }
+
+    public HeapHold holdHeap(long bytes) {
+        addHeap(bytes);
+        var held = new AtomicLong(bytes);
+        return () -> addHeap(-held.getAndSet(0));
+    }
+
+    private void addHeap(long change) {
+        List<Runnable> retries;
+        synchronized (waitingForHeap) {
+            heapBytes += change;
+            if (heapBytes >= heapLimitBytes) {
+                return;
+            }
+            retries = List.copyOf(waitingForHeap);
+            waitingForHeap.clear();
+        }
+        retries.forEach(Runnable::run);
+    }
+
+    /// May be closed repeatedly.
+    @FunctionalInterface
+    public interface HeapHold extends AutoCloseable {
+        @Override
+        void close();
     }
 
     /// Whether a large response that belongs to no connection has to be refused.

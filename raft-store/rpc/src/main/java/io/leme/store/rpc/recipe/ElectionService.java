@@ -2,6 +2,7 @@ package io.leme.store.rpc.recipe;
 
 import com.google.protobuf.ByteString;
 import io.grpc.StatusException;
+import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.rpc.call.BlockingCall;
 import io.leme.store.rpc.call.BlockingSender;
@@ -22,6 +23,7 @@ import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchCreateRequest;
+import java.time.Duration;
 
 /// etcd's Election service: the owner of the oldest key under a name is the leader, and the value
 /// of the key is what the leader proclaims.
@@ -136,27 +138,47 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
     /// One observer of an election. Sends what the leader has proclaimed, each change of it, and
     /// the same of the next leaders, until the client disconnects.
     ///
-    /// Threads: [#send()] runs on a thread of its own. A slow client blocks it, and with it the
-    /// watcher from which it reads.
+    /// Threads: [#send()] runs on a thread of its own. While a stalled client blocks it, it holds
+    /// no value and has no watcher, so its responses wait only in the buffers of the connection.
     private static final class ElectionObserver implements BlockingCall.Sender {
+        private static final Duration STALL = Duration.ofSeconds(1);
+
         private final LoopbackClient client;
         private final LockQueue queue;
         private final BlockingSender<LeaderResponse> sender;
+        private final ServerCallStreamObserver<LeaderResponse> observer;
+
+        /// The key of the leader; empty between two leaders.
+        private ByteString key = ByteString.EMPTY;
+
+        /// The first revision whose change of that key was not sent.
+        private long nextRevision;
 
         ElectionObserver(
                 LoopbackClient client, LockQueue queue, StreamObserver<LeaderResponse> observer) {
             this.client = client;
             this.queue = queue;
             this.sender = new BlockingSender<>(observer);
+            this.observer = (ServerCallStreamObserver<LeaderResponse>) observer;
         }
 
         @Override
         public void send() throws StatusException {
             while (true) {
-                LeaderResponse leader = awaitLeader();
-                sender.send(leader);
-                sendChanges(leader);
+                sender.awaitClient();
+                if (key.isEmpty()) {
+                    sendLeader();
+                } else {
+                    sendChanges();
+                }
             }
+        }
+
+        private void sendLeader() throws StatusException {
+            LeaderResponse leader = awaitLeader();
+            key = leader.getKv().getKey();
+            nextRevision = leader.getHeader().getRevision() + 1;
+            observer.onNext(leader);
         }
 
         private LeaderResponse awaitLeader() throws StatusException {
@@ -184,19 +206,21 @@ public final class ElectionService extends ElectionGrpc.ElectionImplBase {
             return header.toBuilder().setRevision(kv.getModRevision()).build();
         }
 
-        /// Sends each change of the leader's key until it is deleted.
-        private void sendChanges(LeaderResponse leader) throws StatusException {
+        /// Sends each change of the leader's key until it is deleted, or the client stalls.
+        private void sendChanges() throws StatusException {
             client.watch(
                     WatchCreateRequest.newBuilder()
-                            .setKey(leader.getKv().getKey())
-                            .setStartRevision(leader.getHeader().getRevision() + 1)
+                            .setKey(key)
+                            .setStartRevision(nextRevision)
                             .build(),
                     (header, event) -> {
-                        boolean deleted = event.getType() == Event.EventType.DELETE;
-                        if (!deleted) {
-                            sender.send(response(header, event.getKv()));
+                        if (event.getType() == Event.EventType.DELETE) {
+                            key = ByteString.EMPTY;
+                            return true;
                         }
-                        return deleted;
+                        nextRevision = event.getKv().getModRevision() + 1;
+                        observer.onNext(response(header, event.getKv()));
+                        return !sender.awaitReady(STALL);
                     });
         }
     }

@@ -16,6 +16,7 @@ import io.leme.store.rpc.limit.ConnectionShare;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.watch.WatchService.ProgressTimer;
 import io.leme.store.service.CallerAuthenticator;
+import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.EventSelection;
 import io.leme.store.watch.HubWatchStream;
 import io.leme.store.watch.WatchHub;
@@ -149,6 +150,11 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     @Override
     public boolean isReady() {
         return writer.isReady();
+    }
+
+    @Override
+    public boolean hasRoomFor(EventBatch events) {
+        return writer.hasRoomFor(events);
     }
 
     @Override

@@ -83,7 +83,7 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
         }
         for (EventField field : events.batch().fields()) {
             Event large = field.event();
-            if (large == null) {
+            if (large == null || target.nioBufferCount() > 1) {
                 target.writeBytes(field.bytes());
             } else {
                 int at = target.ensureWritable(field.length()).writerIndex();

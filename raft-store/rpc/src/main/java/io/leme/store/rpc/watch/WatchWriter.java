@@ -1,6 +1,7 @@
 package io.leme.store.rpc.watch;
 
 import io.grpc.Status;
+import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.WatchMessage;
 
 /// Sends the messages of a watch stream to its client.
@@ -15,6 +16,11 @@ interface WatchWriter {
     void start(Runnable ready, Runnable broken);
 
     boolean isReady();
+
+    /// See [io.leme.store.watch.WatchSink#hasRoomFor].
+    default boolean hasRoomFor(EventBatch events) {
+        return true;
+    }
 
     void send(WatchMessage message);
 

@@ -23,7 +23,8 @@ class PacedWriterTest {
     @AutoClose private final EmbeddedConnection connection = new EmbeddedConnection();
     private final EmbeddedChannel channel = connection.channel();
     private final byte[] large = new byte[3 * LoopTurns.WRITE_BYTES + 7];
-    private final ResponseMemory memory = new ResponseMemory(LIMIT_BYTES, this::exceeds);
+    private final ResponseMemory memory =
+            new ResponseMemory(LIMIT_BYTES, this::exceeds, _ -> true, LIMIT_BYTES);
     private boolean scarce;
     private long allowedBytes;
 

@@ -2,6 +2,8 @@ package io.leme.store.rpc.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.base.BytePool;
+import io.leme.store.rpc.limit.ResponseMemory;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -11,6 +13,7 @@ import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -30,7 +33,8 @@ class MessageStreamTest {
                     channel.pipeline().context(handler),
                     handler,
                     STREAM,
-                    (messages, bytes) -> told.add(messages + " messages of " + bytes));
+                    (messages, bytes) -> told.add(messages + " messages of " + bytes),
+                    new ResponseMemory(0, _ -> true, _ -> false, 0));
 
     @BeforeEach
     void openStream() throws Http2Exception {
@@ -42,6 +46,7 @@ class MessageStreamTest {
 
     @AfterEach
     void close() {
+        handler.connection().stream(STREAM).close();
         channel.finishAndReleaseAll();
     }
 
@@ -74,6 +79,36 @@ class MessageStreamTest {
 
         assertThat(sent()).endsWith("000000000107");
         assertThat(told).containsExactly("1 messages of 1", "broken");
+    }
+
+    @Test
+    void aLargeMessageWithoutMemoryEndsTheStream() {
+        stream.send(BytePool.SMALL_BYTES, () -> told.add("encoded"));
+        stream.send(6, () -> told.add("encoded"));
+        channel.runPendingTasks();
+
+        assertThat(told).containsExactly("broken");
+    }
+
+    @Test
+    void aLargeMessageNeedsNoLargeBuffer() {
+        byte[] message = new byte[3 << 20];
+        new Random(1).nextBytes(message);
+        var memory = new ResponseMemory(0, _ -> false, _ -> true, 0);
+        var large =
+                new MessageStream(
+                        channel.pipeline().context(handler), handler, STREAM, (_, _) -> {}, memory);
+
+        large.send(
+                MessageStream.PREFIX_BYTES + message.length,
+                () -> {
+                    ByteBuf target = large.message(message.length).writeBytes(message);
+                    told.add(target.nioBufferCount() + " buffers");
+                });
+        channel.runPendingTasks();
+
+        assertThat(told).containsExactly("4 buffers");
+        assertThat(sent()).contains("0000300000" + ByteBufUtil.hexDump(message, 0, 1000));
     }
 
     private String sent() {

@@ -50,7 +50,8 @@ class LargeResponsesTest {
 
     private final ResponseBufferAllocator buffers = new ResponseBufferAllocator(0);
     private final ResponseMemory memory =
-            new ResponseMemory((long) ROOM * MEBIBYTE, bytes -> takenBytes() > bytes);
+            new ResponseMemory(
+                    (long) ROOM * MEBIBYTE, bytes -> takenBytes() > bytes, _ -> true, MEBIBYTE);
     private final List<ManagedChannel> connections = new ArrayList<>();
     private Server server;
 

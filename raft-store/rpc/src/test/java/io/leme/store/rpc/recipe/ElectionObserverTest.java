@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
+import io.leme.fixtures.Eventually;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.wire.election.ElectionGrpc;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,7 @@ class ElectionObserverTest {
                     event(Event.EventType.DELETE, "a", "", 8),
                     event(Event.EventType.PUT, "b", "b1", NOW));
 
+    private final AtomicInteger endedWatches = new AtomicInteger();
     private final LoopbackServer store =
             LoopbackServer.open(
                     List.of(new Keys().bindService(), new Watches().bindService()),
@@ -67,6 +70,25 @@ class ElectionObserverTest {
         List<String> seen = new ArrayList<>();
         while (seen.size() < 3) {
             seen.add(leaders.next().getKv().getValue().toStringUtf8());
+        }
+
+        assertThat(seen).containsExactly("a1", "a2", "b1");
+    }
+
+    @Test
+    void aStalledObserverHasNoWatcherAndMissesNothing() throws Exception {
+        var leaders =
+                ElectionGrpc.newBlockingV2Stub(recipes.channel())
+                        .observe(
+                                LeaderRequest.newBuilder()
+                                        .setName(ByteString.copyFromUtf8("election"))
+                                        .build());
+        List<String> seen = new ArrayList<>();
+        seen.add(leaders.read().getKv().getValue().toStringUtf8());
+
+        Eventually.eventually("the watcher of the leader ends", () -> endedWatches.get() == 2);
+        while (seen.size() < 3) {
+            seen.add(leaders.read().getKv().getValue().toStringUtf8());
         }
 
         assertThat(seen).containsExactly("a1", "a2", "b1");
@@ -105,7 +127,7 @@ class ElectionObserverTest {
     }
 
     /// Sends all that a watcher has missed in one message.
-    private static final class Watches extends WatchGrpc.WatchImplBase {
+    private final class Watches extends WatchGrpc.WatchImplBase {
         @Override
         public StreamObserver<WatchRequest> watch(StreamObserver<WatchResponse> caller) {
             return new StreamObserver<>() {
@@ -123,7 +145,9 @@ class ElectionObserverTest {
                 }
 
                 @Override
-                public void onError(Throwable gone) {}
+                public void onError(Throwable gone) {
+                    endedWatches.incrementAndGet();
+                }
 
                 @Override
                 public void onCompleted() {}
