@@ -19,7 +19,9 @@ import io.leme.store.conformance.process.Program;
 import io.leme.wire.batch.BatchedTxn;
 import io.leme.wire.batch.TxnsRequest;
 import io.leme.wire.election.CampaignRequest;
+import io.leme.wire.election.LeaderKey;
 import io.leme.wire.election.LeaderRequest;
+import io.leme.wire.election.ProclaimRequest;
 import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.history.KeyRange;
 import io.leme.wire.lock.LockRequest;
@@ -61,17 +63,27 @@ class SmallHeapTest {
     private static final int CALLS_PER_CONNECTION = 4;
     private static final int LARGE_KEYS = 100;
     private static final int SMALL_KEYS = 128_000;
+    private static final int LEASES = 20_000;
     private static final long LEASE = 7;
-    private static final ByteString LARGE = ByteString.copyFrom(new byte[1_000_000]);
+    static final ByteString LARGE = ByteString.copyFrom(new byte[1_000_000]);
 
-    /// The methods whose memory depends on neither keys nor values. They get an empty request.
+    /// Services, and those of their methods whose memory depends on neither keys nor values. They
+    /// get an empty request.
     private static final String CONSTANT =
             """
-            AuthEnable AuthDisable AuthStatus Authenticate UserAdd UserGet UserList UserDelete
-            UserChangePassword UserGrantRole UserRevokeRole RoleAdd RoleGet RoleList RoleDelete
-            RoleGrantPermission RoleRevokePermission MemberAdd MemberRemove MemberUpdate MemberList
-            MemberPromote LeaseGrant LeaseKeepAlive LeaseLeases Alarm Status MoveLeader Downgrade
-            Promote Locate Top Proclaim Resign Unlock Check ServerReflectionInfo\
+            Auth AuthEnable AuthDisable AuthStatus Authenticate
+            Auth UserAdd UserGet UserList UserDelete UserChangePassword UserGrantRole UserRevokeRole
+            Auth RoleAdd RoleGet RoleList RoleDelete RoleGrantPermission RoleRevokePermission
+            Cluster MemberAdd MemberRemove MemberUpdate MemberList MemberPromote
+            Lease LeaseGrant LeaseKeepAlive
+            Maintenance Alarm Status MoveLeader Downgrade
+            Follow Status Promote
+            History Locate
+            Top Top
+            Election Resign
+            Lock Unlock
+            Health Check Watch
+            ServerReflection ServerReflectionInfo
             """;
 
     @Test
@@ -142,7 +154,7 @@ class SmallHeapTest {
         }
     }
 
-    private static Member start(Cluster places) {
+    static Member start(Cluster places) {
         var member =
                 new Member(Program.LEME, places.member(0).settings().withVirtualMachine(MEMORY));
         member.start();
@@ -153,62 +165,83 @@ class SmallHeapTest {
     /// In the order of their runs, so those that delete come last.
     private static Map<String, List<Message>> loads() {
         Map<String, List<Message>> loads = new LinkedHashMap<>();
-        Stream.of(CONSTANT.split("\\s+"))
-                .forEach(name -> loads.put(name, List.of(Empty.getDefaultInstance())));
+        for (String line : CONSTANT.split("\n")) {
+            addEmpty(loads, line);
+        }
         List<RangeRequest> ranges = List.of(range("large/", "large0"), range("small/", "small0"));
-        loads.put("Range", List.copyOf(ranges));
-        loads.put("RangeStream", List.copyOf(ranges));
+        loads.put("KV/Range", List.copyOf(ranges));
+        loads.put("KV/RangeStream", List.copyOf(ranges));
         var changes =
                 ChangesRequest.newBuilder()
                         .addRanges(KeyRange.newBuilder().setKey(text("a")).setRangeEnd(text("t")))
                         .setPrevKv(true)
                         .setMaxBytes(Long.MAX_VALUE);
-        loads.put("Changes", List.of(changes.build()));
+        loads.put("History/Changes", List.of(changes.build()));
         loads.put(
-                "LeaseTimeToLive",
+                "Lease/LeaseTimeToLive",
                 List.of(LeaseTimeToLiveRequest.newBuilder().setID(LEASE).setKeys(true).build()));
-        loads.put("Leader", List.of(LeaderRequest.newBuilder().setName(text("large")).build()));
-        loads.put("Observe", List.of(LeaderRequest.newBuilder().setName(text("large")).build()));
+        addRecipes(loads);
+        loads.put("KV/Put", List.of(put("large/0", LARGE, 0).setPrevKv(true).build()));
+        var write = RequestOp.newBuilder().setRequestPut(put("other", LARGE, 0));
+        var txn = BatchedTxn.newBuilder().setTxn(TxnRequest.newBuilder().addSuccess(write));
+        loads.put("Batch/Txns", List.of(TxnsRequest.newBuilder().addTxns(txn).build()));
+        var read =
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestRange(ranges.getFirst()));
+        loads.put("KV/Txn", List.of(read.build(), read.addSuccess(write).build()));
+        addEmpty(loads, "Lease LeaseLeases");
+        addEmpty(loads, "Maintenance Hash HashKV Snapshot Defragment");
+        addDeletions(loads);
+        return loads;
+    }
+
+    private static void addRecipes(Map<String, List<Message>> loads) {
         loads.put(
-                "Lock",
+                "Election/Leader",
+                List.of(LeaderRequest.newBuilder().setName(text("large")).build()));
+        loads.put(
+                "Election/Observe",
+                List.of(LeaderRequest.newBuilder().setName(text("large")).build()));
+        loads.put(
+                "Lock/Lock",
                 List.of(LockRequest.newBuilder().setName(text("large")).setLease(LEASE).build()));
         loads.put(
-                "Campaign",
+                "Election/Campaign",
                 List.of(
                         CampaignRequest.newBuilder()
                                 .setName(text("large"))
                                 .setLease(LEASE)
                                 .setValue(LARGE)
                                 .build()));
-        loads.put("Put", List.of(put("large/0", LARGE, 0).setPrevKv(true).build()));
-        var write = RequestOp.newBuilder().setRequestPut(put("other", LARGE, 0));
-        var txn = BatchedTxn.newBuilder().setTxn(TxnRequest.newBuilder().addSuccess(write));
-        loads.put("Txns", List.of(TxnsRequest.newBuilder().addTxns(txn).build()));
-        var read =
-                TxnRequest.newBuilder()
-                        .addSuccess(RequestOp.newBuilder().setRequestRange(ranges.getFirst()));
-        loads.put("Txn", List.of(read.build(), read.addSuccess(write).build()));
-        Stream.of("Hash", "HashKV", "Snapshot", "Defragment")
-                .forEach(name -> loads.put(name, List.of(Empty.getDefaultInstance())));
-        addDeletions(loads);
-        return loads;
+        var oldest = LeaderKey.newBuilder().setKey(text("large/0")).setRev(2).setLease(LEASE);
+        loads.put(
+                "Election/Proclaim",
+                List.of(ProclaimRequest.newBuilder().setLeader(oldest).setValue(LARGE).build()));
+    }
+
+    private static void addEmpty(Map<String, List<Message>> loads, String serviceAndMethods) {
+        String[] names = serviceAndMethods.split(" ");
+        for (int i = 1; i < names.length; i++) {
+            loads.put(names[0] + "/" + names[i], List.of(Empty.getDefaultInstance()));
+        }
     }
 
     private static void addDeletions(Map<String, List<Message>> loads) {
-        loads.put("LeaseRevoke", List.of(LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
+        loads.put(
+                "Lease/LeaseRevoke", List.of(LeaseRevokeRequest.newBuilder().setID(LEASE).build()));
         var delete =
                 DeleteRangeRequest.newBuilder()
                         .setKey(text("a"))
                         .setRangeEnd(text("t"))
                         .setPrevKv(true);
-        loads.put("DeleteRange", List.of(delete.build()));
+        loads.put("KV/DeleteRange", List.of(delete.build()));
         var watch =
                 WatchCreateRequest.newBuilder()
                         .setKey(text("a"))
                         .setRangeEnd(text("t"))
                         .setPrevKv(true);
         loads.put(
-                "Watch",
+                "Watch/Watch",
                 Stream.of(1, LARGE_KEYS + SMALL_KEYS / 128)
                         .<Message>map(from ->
                                 WatchRequest.newBuilder()
@@ -216,7 +249,8 @@ class SmallHeapTest {
                                         .build())
                         .toList());
         loads.put(
-                "Compact", List.of(CompactionRequest.newBuilder().setRevision(LARGE_KEYS).build()));
+                "KV/Compact",
+                List.of(CompactionRequest.newBuilder().setRevision(LARGE_KEYS).build()));
     }
 
     private static void run(Member member, List<String> methods, Message request)
@@ -225,7 +259,7 @@ class SmallHeapTest {
         List<CompletableFuture<Status>> calls = new ArrayList<>();
         byte[] bytes = request.toByteArray();
         try {
-            for (int i = 0; i < (request instanceof Empty ? 1 : CONNECTIONS); i++) {
+            for (int i = 0; i < CONNECTIONS; i++) {
                 clients.add(new RawCalls(member.address()));
                 for (int call = 0; call < CALLS_PER_CONNECTION; call++) {
                     methods.forEach(method -> calls.add(clients.getLast().stall(method, bytes)));
@@ -241,7 +275,13 @@ class SmallHeapTest {
         }
     }
 
-    private static void fill(Member member) {
+    private static void fill(Member member) throws InterruptedException {
+        try (var calls = new RawCalls(member.address())) {
+            byte[] grant = LeaseGrantRequest.newBuilder().setTTL(3600).build().toByteArray();
+            for (int i = 0; i < LEASES; i++) {
+                var _ = calls.call(RawCalls.raw(LeaseGrpc.getLeaseGrantMethod()), List.of(grant));
+            }
+        }
         var lease = LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(3600).build();
         member.client().call(LeaseGrpc.getLeaseGrantMethod(), lease).orFail();
         for (int i = 0; i < LARGE_KEYS; i++) {
@@ -287,18 +327,18 @@ class SmallHeapTest {
     }
 
     private static String nameOf(String method) {
-        return method.substring(method.indexOf('/') + 1);
+        return method.substring(method.lastIndexOf('.') + 1);
     }
 
-    private static RangeRequest range(String from, String until) {
+    static RangeRequest range(String from, String until) {
         return RangeRequest.newBuilder().setKey(text(from)).setRangeEnd(text(until)).build();
     }
 
-    private static PutRequest.Builder put(String key, ByteString value, long lease) {
+    static PutRequest.Builder put(String key, ByteString value, long lease) {
         return PutRequest.newBuilder().setKey(text(key)).setValue(value).setLease(lease);
     }
 
-    private static ByteString text(String text) {
+    static ByteString text(String text) {
         return ByteString.copyFromUtf8(text);
     }
 }
