@@ -6,6 +6,7 @@ import io.leme.bench.cluster.MemberAddress;
 import io.leme.bench.cluster.Startup;
 import io.leme.bench.cluster.SystemCommand;
 import io.leme.bench.load.Polling;
+import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -66,22 +67,34 @@ public final class FaultyCluster implements AutoCloseable {
             for (int i = 0; i < settings.size(); i++) {
                 members.add(create());
             }
-            for (FaultyMember member : members) {
-                configure(member, "new");
-                if (snapshot.isPresent()) {
-                    restoreInto(member, snapshot.get());
-                }
-            }
-            for (FaultyMember member : members) {
-                member.start();
-            }
-            for (FaultyMember member : members) {
-                member.process()
-                        .awaitReady(
-                                member.name(), Polling.NORMAL, new MemberCalls(member)::learnId);
-            }
+            startAll(snapshot);
             return this;
         });
+    }
+
+    /// Kills all members, and restores them at their addresses, without a bump of the revision.
+    public void restoreInPlace(Path snapshot) throws IOException, InterruptedException {
+        for (FaultyMember member : members) {
+            member.process().kill();
+            DurableFiles.deleteTree(member.dataDirectory());
+        }
+        startAll(Optional.of(snapshot));
+    }
+
+    private void startAll(Optional<Path> snapshot) throws IOException, InterruptedException {
+        for (FaultyMember member : members) {
+            configure(member, "new");
+            if (snapshot.isPresent()) {
+                restoreInto(member, snapshot.get());
+            }
+        }
+        for (FaultyMember member : members) {
+            member.start();
+        }
+        for (FaultyMember member : members) {
+            member.process()
+                    .awaitReady(member.name(), Polling.NORMAL, new MemberCalls(member)::learnId);
+        }
     }
 
     private void restoreInto(FaultyMember member, Path snapshot) throws IOException {

@@ -109,12 +109,20 @@ final class GatewayCaller {
     ///
     /// @param path without `watch` and `timeoutSeconds`, with other parameters
     void watch(String path, int seconds, Consumer<JsonNode> events) throws InterruptedException {
-        long deadline = System.nanoTime() + timeout.plusSeconds(seconds).toNanos();
+        stream(
+                path + "&watch=true&timeoutSeconds=" + seconds,
+                timeout.plusSeconds(seconds),
+                events);
+    }
+
+    /// Passes on the lines of a response until it ends or breaks, or until the limit is over.
+    void stream(String path, Duration limit, Consumer<JsonNode> events)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
         var lines = new LineQueue();
         var pending =
                 http.sendAsync(
-                        request(path + "&watch=true&timeoutSeconds=" + seconds).build(),
-                        HttpResponse.BodyHandlers.fromLineSubscriber(lines));
+                        request(path).build(), HttpResponse.BodyHandlers.fromLineSubscriber(lines));
         var _ = pending.whenComplete((_, _) -> lines.onComplete());
         try {
             for (JsonNode event = lines.next(deadline);

@@ -28,7 +28,8 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// A round on two gateways and three members. The second gateway lags throughout.
+/// A round on two gateways and three members. The second gateway lags throughout. At the end, the
+/// store is restored under both.
 ///
 /// @param javaOptions of all servers
 /// @param rate the most requests for objects in a second, and also for keys
@@ -73,11 +74,8 @@ public record GatewayRound(
                             recording,
                             keys);
 
-            var traffic =
-                    new GatewayTraffic(
-                            connect(gateways, tokens, recording, closer),
-                            recording,
-                            random.split());
+            var callers = connect(gateways, tokens, recording, closer);
+            var traffic = new GatewayTraffic(callers, recording, random.split());
             try (traffic) {
                 traffic.prepare(bound);
                 keys.start(rate, bound, random.split());
@@ -90,10 +88,12 @@ public record GatewayRound(
             if (recording.hasViolations()) {
                 history.write(directory.resolve("history.log"));
             }
+            var restore = new GatewayRestoreCheck(callers, recording, bound);
+            int restores = !recording.hasViolations() && restore.run(cluster, directory) ? 1 : 0;
             return List.of(
                     recording.report(
                             seed,
-                            describe(history, keys, traffic, gateways.getLast()),
+                            describe(history, keys, traffic, restores, gateways.getLast()),
                             () ->
                                     Stream.concat(
                                                     GatewayAnomaly.injectAll(history, random)
@@ -155,6 +155,7 @@ public record GatewayRound(
         if (new FaultSchedule(types, system, bound, random, system.recording())
                 .run(duration, false)) {
             system.awaitAll(bound);
+            traffic.requireRecreations(bound);
             traffic.requireWatchesToCatchUp(bound);
         }
     }
@@ -164,10 +165,11 @@ public record GatewayRound(
             GatewayHistory history,
             KeyTraffic keys,
             GatewayTraffic traffic,
+            int restores,
             FaultyGateway lagging) {
         Committed stored = history.committed();
         return ("2 gateways (lag: %d ms; writes: %d config map, %d service, %d pod, %d rule;"
-                        + " %d recreations; %d events; %s)")
+                        + " %d recreations; %d restore; %d events; %s)")
                 .formatted(
                         lagging.lag().toMillis(),
                         stored.configMaps().size(),
@@ -175,6 +177,7 @@ public record GatewayRound(
                         stored.pods().size(),
                         history.tightenings().size(),
                         traffic.recreations(),
+                        restores,
                         history.watches().stream().mapToInt(watch -> watch.events().size()).sum(),
                         keys.describe());
     }

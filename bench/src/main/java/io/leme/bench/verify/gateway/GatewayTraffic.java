@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 
@@ -36,7 +36,7 @@ final class GatewayTraffic implements AutoCloseable {
     private final SplittableRandom random;
     private final ClientThreads threads;
     private final List<ListWatchClient> watchers = new ArrayList<>();
-    private final AtomicInteger recreations = new AtomicInteger();
+    private final RecreationClient recreation;
 
     /// The users of one gateway.
     record Callers(GatewayCaller administrator, GatewayCaller tenant) {}
@@ -46,6 +46,12 @@ final class GatewayTraffic implements AutoCloseable {
         this.recording = recording;
         this.random = random;
         this.threads = new ClientThreads(recording);
+        this.recreation =
+                new RecreationClient(
+                        gateways.getFirst().administrator(),
+                        gateways.getLast().administrator(),
+                        recording,
+                        new ConcurrentLinkedQueue<>());
     }
 
     /// Creates the namespaces, the rules and the quota.
@@ -101,15 +107,21 @@ final class GatewayTraffic implements AutoCloseable {
             watchers.add(new ListWatchClient(all, recording, random.split()));
             repeat(pause, watchers.getLast()::step);
         }
-        var recreation =
-                new RecreationClient(all.getFirst(), all.getLast(), recording, recreations);
+
         threads.repeat(recreation::recreateNamespace);
         threads.repeat(recreation::recreateDefinition);
     }
 
     /// The number of namespaces and definitions that were filled and checked.
     int recreations() {
-        return recreations.get();
+        return recreation.checked().size();
+    }
+
+    /// Lets a short round go on until it has covered a recreation of each kind.
+    void requireRecreations(Duration bound) throws InterruptedException {
+        if (!Polling.<RuntimeException>until(bound, recreation::hasCheckedBoth)) {
+            recording.addViolation(RecreationClient.CHECK, "none has completed without faults");
+        }
     }
 
     private void startClientsOf(Callers gateway, Duration pause) {

@@ -2,9 +2,10 @@ package io.leme.bench.verify.gateway;
 
 import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.Queue;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -15,10 +16,10 @@ import java.util.stream.IntStream;
 ///
 /// @param near calls the gateway that does not lag
 /// @param far calls the one that does
-/// @param checked counts the namespaces and definitions whose objects were checked
+/// @param checked gets the path of each namespace and definition whose objects were checked
 record RecreationClient(
-        GatewayCaller near, GatewayCaller far, GatewayRecording recording, AtomicInteger checked) {
-    private static final String CHECK = "recreation";
+        GatewayCaller near, GatewayCaller far, GatewayRecording recording, Queue<String> checked) {
+    static final String CHECK = "recreation";
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String NAMESPACE = NAMESPACES + "/again";
     private static final String DEFINITIONS =
@@ -26,20 +27,30 @@ record RecreationClient(
     private static final String DEFINITION = DEFINITIONS + "/boats.verify.example";
     private static final String BOATS = "/apis/verify.example/v1/boats";
     private static final int SECRETS = 100;
-    private static final int FIELDS = 3;
+    private static final int FIELDS = 4;
 
     /// The time that a lagging gateway gets to do harm.
     private static final Duration EXPOSURE = Duration.ofSeconds(2);
 
+    /// On an overloaded machine, the namespace gets fewer secrets.
+    private static final Duration LONGEST_FILL = Duration.ofSeconds(3);
+
     private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration LONGEST_DELETION = Duration.ofSeconds(30);
+
+    /// Whether the namespace and the definition were checked again after their first deletion.
+    boolean hasCheckedBoth() {
+        return Collections.frequency(checked, NAMESPACE) > 1
+                && Collections.frequency(checked, DEFINITION) > 1;
+    }
 
     void recreateNamespace() throws InterruptedException {
         near.send("POST", NAMESPACES, "{'metadata':{'name':'again'}}");
         ApiAnswer namespace = near.get(NAMESPACE);
         Set<String> created = new HashSet<>();
+        var limit = new WaitLimit(LONGEST_FILL);
         // Against the order of a deletion, so that the two meet.
-        for (int i = SECRETS; i > 0 && isLive(namespace); i--) {
+        for (int i = SECRETS; i > 0 && isLive(namespace) && !limit.isOver(); i--) {
             ApiAnswer answer =
                     near.send(
                             "POST",
@@ -71,13 +82,8 @@ record RecreationClient(
             if (!near.send("PATCH", DEFINITION, patch).succeeded()) {
                 continue;
             }
-            ApiAnswer boat =
-                    far.send(
-                            "POST",
-                            BOATS,
-                            "{'apiVersion':'verify.example/v1','kind':'Boat',"
-                                    + "'metadata':{'name':'b%1$d'},'f%1$d':'set'}"
-                                            .formatted(field));
+            // One object is there to be checked even if the lagging gateway times out.
+            ApiAnswer boat = (field < FIELDS ? far : near).send("POST", BOATS, boat(field));
             if (boat.succeeded()) {
                 created.add(uid(boat));
             }
@@ -87,6 +93,11 @@ record RecreationClient(
             }
         }
         checkAndDelete(DEFINITION, uid, BOATS, created);
+    }
+
+    private static String boat(int field) {
+        return "{'apiVersion':'verify.example/v1','kind':'Boat',"
+                + "'metadata':{'name':'b%1$d'},'f%1$d':'set'}".formatted(field);
     }
 
     private static String versions(int fields) {
@@ -112,7 +123,7 @@ record RecreationClient(
                 && list.body().has("items")
                 && isLive(after)
                 && uid(after).equals(uid)) {
-            checked.incrementAndGet();
+            checked.add(holder);
             list.body()
                     .path("items")
                     .forEach(each -> created.remove(each.at("/metadata/uid").asText()));

@@ -38,6 +38,7 @@ class GatewayRoundTest {
         RoundReport report = round.run(1, Duration.ofSeconds(5), directory).getFirst();
 
         assertThat(report.passed()).as(report.summary()).isTrue();
+        assertThat(report.cluster()).containsPattern(" [1-9][0-9]* recreations; 1 restore;");
         assertThat(report.anomalies())
                 .extracting(InjectedAnomaly::name)
                 .contains("foreign write in team-a", "lost write in team-b")
