@@ -139,6 +139,17 @@ class RestoredStoreTest {
                         .contains("\"late\""));
     }
 
+    @Test
+    @Tag("slow")
+    void aWatchOfKeysIsNotResumedAfterALongOutageAndARestore() throws Exception {
+        assertEventually(() -> assertThat(keyEvents).contains(ENDED));
+        startStore("image");
+        assertEventually(() -> assertThat(gateway.get(MAPS).statusCode()).isEqualTo(200));
+
+        String watch = "/kv/default/?watch=1&from=" + (lateVersion + 1);
+        assertEventually(() -> assertThat(gateway.get(watch).statusCode()).isEqualTo(410));
+    }
+
     private void writeAndAwait(String name) throws Exception {
         create(name);
         assertThat(gateway.send("PUT", "/kv/default/" + name, "v").statusCode()).isEqualTo(200);

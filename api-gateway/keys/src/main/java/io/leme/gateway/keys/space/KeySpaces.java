@@ -4,6 +4,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.gateway.keys.watch.KeyFeed;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -14,6 +15,7 @@ import io.leme.wire.rpc.StatusResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -36,7 +38,9 @@ public final class KeySpaces implements AutoCloseable {
     private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
     private final PeriodicTask sweeps;
     private volatile long storeBytes;
-    private volatile boolean wentBack;
+
+    /// The highest revision that an ended feed had; any may be lost once one has gone back.
+    private final LongAccumulator seenRevision = new LongAccumulator(Math::max, 0);
 
     private static final class InUse {
         private final NamespaceKeys keys;
@@ -117,7 +121,7 @@ public final class KeySpaces implements AutoCloseable {
                                                     namespace,
                                                     this::eventBytes,
                                                     this::storeBytes,
-                                                    wentBack),
+                                                    seenRevision::get),
                                             now));
         }
         known.usedNanos = now;
@@ -175,9 +179,8 @@ public final class KeySpaces implements AutoCloseable {
     }
 
     private void drop(String name, InUse space) {
-        if (space.keys.feed().wentBack()) {
-            wentBack = true;
-        }
+        KeyFeed feed = space.keys.feed();
+        seenRevision.accumulate(feed.wentBack() ? Long.MAX_VALUE : feed.revision());
         spaces.remove(name, space);
         space.keys.close();
     }

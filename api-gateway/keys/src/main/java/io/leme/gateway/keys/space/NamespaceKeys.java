@@ -32,7 +32,7 @@ public final class NamespaceKeys implements AutoCloseable {
     private final KeyFeed feed;
     private final KeyQuota quota;
     private final NamespaceLeases leases;
-    private final boolean afterRestore;
+    private final LongSupplier seenRevision;
     private final Set<OpenCall> calls = new HashSet<>();
 
     /// The memory of the open calls and their watchers.
@@ -45,16 +45,16 @@ public final class NamespaceKeys implements AutoCloseable {
 
     /// @param eventBytes the limit of its recent events
     /// @param storeBytes the quota of the whole store
-    /// @param afterRestore whether the gateway has seen the store go back
+    /// @param seenRevision if the store is below it, the store has gone back
     NamespaceKeys(
             SpaceContext context,
             ApiObject namespace,
             LongSupplier eventBytes,
             LongSupplier storeBytes,
-            boolean afterRestore) {
+            LongSupplier seenRevision) {
         var layout = new SpaceLayout(context.root(), namespace.meta().uid());
         this.context = context;
-        this.afterRestore = afterRestore;
+        this.seenRevision = seenRevision;
         this.guard = new NamespaceGuard(context, namespace);
         this.translation =
                 new KeyTranslation(layout, new LeaseIds(context.store(), layout, context.random()));
@@ -112,8 +112,8 @@ public final class NamespaceKeys implements AutoCloseable {
     }
 
     /// etcd lets a watch start in the future. After a restore, such a revision is a lost one.
-    boolean isLost(long startRevision) {
-        return afterRestore && startRevision > revision() + 1;
+    boolean isLost(long startRevision, long current) {
+        return startRevision > current + 1 && current < seenRevision.getAsLong();
     }
 
     /// The current revision of the store.

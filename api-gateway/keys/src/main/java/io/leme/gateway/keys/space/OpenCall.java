@@ -164,9 +164,6 @@ public final class OpenCall implements AutoCloseable {
                             wake();
                         });
         keys.feed().ensureRunning();
-        if (request.getStartRevision() > 0 && keys.isLost(request.getStartRevision())) {
-            throw ApiErrors.expired(GONE_BACK);
-        }
         synchronized (this) {
             if (closed) {
                 throw new InterruptedException("the call is closed");
@@ -176,6 +173,10 @@ public final class OpenCall implements AutoCloseable {
             keys.feed().recent().add(watch);
         }
         long revision = keys.revision();
+        if (keys.isLost(request.getStartRevision(), revision)) {
+            cancel(watch);
+            throw ApiErrors.expired(GONE_BACK);
+        }
         keys.feed()
                 .recent()
                 .start(
