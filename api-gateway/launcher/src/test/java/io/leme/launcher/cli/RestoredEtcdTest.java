@@ -31,7 +31,8 @@ class RestoredEtcdTest {
             gateway.create(
                     RBAC + "/roles",
                     json(
-                            "{'metadata':{'name':'r'},'rules':[{'apiGroups':[''],'resources':['configmaps'],'verbs':['list']}]}"));
+                            "{'metadata':{'name':'r'},'rules':[{'apiGroups':[''],"
+                                    + "'resources':['configmaps'],'verbs':['list']}]}"));
             grant(gateway, "revoked");
             etcd.saveSnapshot(folder.resolve("snapshot.db"));
             List<String> objects = watch(gateway, MAPS + "?watch=1");
@@ -71,8 +72,9 @@ class RestoredEtcdTest {
                 """
                 {'metadata':{'name':'%1$s'},'roleRef':{'kind':'Role','name':'r'},
                  'subjects':[{'kind':'User','name':'%1$s'}]}
-                """;
-        gateway.create(RBAC + "/rolebindings", json(binding.formatted(user)));
+                """
+                        .formatted(user);
+        gateway.create(RBAC + "/rolebindings", json(binding));
     }
 
     private static int listAs(ConfiguredGateway gateway, String user) throws Exception {

@@ -133,7 +133,7 @@ record GatewayRestoreCheck(List<Callers> gateways, GatewayRecording recording, D
     }
 
     /// Resumes its watch after each break, as clients do, until it gets 410.
-    private final class Watcher {
+    private static final class Watcher {
         private final GatewayCaller caller;
         private final String path;
         private volatile long revision;

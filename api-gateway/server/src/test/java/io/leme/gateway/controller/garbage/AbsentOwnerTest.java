@@ -75,9 +75,9 @@ class AbsentOwnerTest extends EngineFixture {
                 """
                 {'metadata':{'name':'owned','ownerReferences':[
                  {'apiVersion':'a.example/v1','kind':'Boat','name':'one','uid':'%s'}]}}
-                """;
-        return OwnerGraphNode.of(
-                configMaps, create(configMaps, dependent.formatted(owner.meta().uid())));
+                """
+                        .formatted(owner.meta().uid());
+        return OwnerGraphNode.of(configMaps, create(configMaps, dependent));
     }
 
     private Resource define(String plural) {
@@ -87,8 +87,9 @@ class AbsentOwnerTest extends EngineFixture {
                  'scope':'Namespaced','names':{'plural':'%1$s','kind':'Boat'},
                  'versions':[{'name':'v1','served':true,'storage':true,
                   'schema':{'openAPIV3Schema':{'type':'object'}}}]}}
-                """;
-        createIn(definitions, "", definition.formatted(plural));
+                """
+                        .formatted(plural);
+        createIn(definitions, "", definition);
         assertEventually(() -> assertThat(served(plural)).isPresent());
         return served(plural).orElseThrow();
     }
