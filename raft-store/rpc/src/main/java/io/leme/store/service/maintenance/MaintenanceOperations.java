@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Maintains this member and reports its state, without asking other members.
 public final class MaintenanceOperations {
@@ -38,6 +40,11 @@ public final class MaintenanceOperations {
     private final Histogram hashes = new Histogram(FIRST_SECONDS, BUCKETS);
     private final Histogram keyHashes = new Histogram(FIRST_SECONDS, BUCKETS);
     private final AtomicInteger defragmenting = new AtomicInteger();
+    private final Object defragmentTurn = new Object();
+
+    /// The defragmentation that has not begun yet.
+    private final AtomicReference<@Nullable CompletableFuture<Void>> nextDefragment =
+            new AtomicReference<>();
 
     /// A hash over keys up to `revision`. `currentRevision` is that of the member when it was
     /// computed.
@@ -100,23 +107,31 @@ public final class MaintenanceOperations {
         }
     }
 
-    /// Gives the space of deleted data back to the file system. Blocks no other request.
+    /// Gives the space of deleted data back to the file system. Blocks no other request. All
+    /// callers that arrive during one run share the next.
     public CompletableFuture<Void> defragment() {
         CompletableFuture<Void> done = new CompletableFuture<>();
+        CompletableFuture<Void> waiting = nextDefragment.compareAndExchange(null, done);
+        if (waiting != null) {
+            return waiting.copy();
+        }
         Thread.ofPlatform()
                 .daemon()
                 .name("defragment")
                 .start(() -> {
                     try {
-                        compactions.finished().join();
-                        defragmentState();
+                        synchronized (defragmentTurn) {
+                            nextDefragment.set(null);
+                            compactions.finished().join();
+                            defragmentState();
+                        }
                         quota.measureAfterDefragment();
                         done.complete(null);
                     } catch (RuntimeException failure) {
                         done.completeExceptionally(failure);
                     }
                 });
-        return done;
+        return done.copy();
     }
 
     private void defragmentState() {

@@ -258,10 +258,9 @@ class SmallHeapTest {
         List<RawCalls> clients = new ArrayList<>();
         List<CompletableFuture<Status>> calls = new ArrayList<>();
         byte[] bytes = request.toByteArray();
-        // Defragmentations run one after the other, also when their callers have left.
-        int connections = methods.getFirst().endsWith("/Defragment") ? 1 : CONNECTIONS;
+
         try {
-            for (int i = 0; i < connections; i++) {
+            for (int i = 0; i < CONNECTIONS; i++) {
                 clients.add(new RawCalls(member.address()));
                 for (int call = 0; call < CALLS_PER_CONNECTION; call++) {
                     methods.forEach(method -> calls.add(clients.getLast().stall(method, bytes)));
