@@ -11,12 +11,11 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
+import io.leme.fixtures.FileTrees;
 import io.leme.fixtures.FreePorts;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,7 +52,7 @@ class RestoredStoreTest {
         gateway = new ConfiguredGateway(folder.resolve("gateway"), endpoint);
         create("kept");
         store.close();
-        copy(folder.resolve("store"), folder.resolve("image"));
+        FileTrees.copy(folder.resolve("store"), folder.resolve("image"));
         startStore("store");
         assertEventually(() -> assertThat(gateway.get(MAPS).statusCode()).isEqualTo(200));
 
@@ -73,7 +72,6 @@ class RestoredStoreTest {
                         .first()
                         .orElseThrow()
                         .modRevision();
-        store.close();
     }
 
     @AfterEach
@@ -85,6 +83,7 @@ class RestoredStoreTest {
 
     @Test
     void aRestartEndsNoWatch() throws Exception {
+        store.close();
         startStore("store");
         assertEventually(() -> assertThat(gateway.get(MAPS).statusCode()).isEqualTo(200));
 
@@ -100,6 +99,8 @@ class RestoredStoreTest {
         try (var elsewhere = new TestStore(folder.resolve("image"))) {
             fill(elsewhere, writes);
         }
+        // Only now, because a long outage would end the watches in another way.
+        store.close();
         startStore("image");
 
         assertEventually(() -> {
@@ -126,6 +127,7 @@ class RestoredStoreTest {
     @Test
     @Tag("slow")
     void aLongOutageEndsWatchesAndRefusesNewOnes() throws Exception {
+        store.close();
         assertEventually(() -> {
             assertThat(objectEvents).contains(ENDED);
             assertThat(keyEvents).contains(ENDED);
@@ -142,6 +144,7 @@ class RestoredStoreTest {
     @Test
     @Tag("slow")
     void aWatchOfKeysIsNotResumedAfterALongOutageAndARestore() throws Exception {
+        store.close();
         assertEventually(() -> assertThat(keyEvents).contains(ENDED));
         startStore("image");
         assertEventually(() -> assertThat(gateway.get(MAPS).statusCode()).isEqualTo(200));
@@ -182,14 +185,6 @@ class RestoredStoreTest {
             lines.forEach(events::add);
             events.add(ENDED);
         });
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, to.resolve(from.relativize(file)));
-            }
-        }
     }
 
     private final class Recorder implements WatchListener {
