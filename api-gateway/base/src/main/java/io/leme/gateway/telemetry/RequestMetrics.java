@@ -193,6 +193,10 @@ public final class RequestMetrics {
         memory.bindTo(registry);
     }
 
+    public void bind(ClusterMetrics cluster) {
+        cluster.bindTo(families());
+    }
+
     public void bind(StateMetrics state) {
         state.bindTo(families(), new MetricFamilies(apart.getPrometheusRegistry()));
     }

@@ -1,5 +1,6 @@
 package io.leme.launcher.machine;
 
+import io.leme.gateway.telemetry.ClusterMetrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.client.LemeClient;
@@ -75,7 +76,7 @@ public final class ClusterRoutes implements AutoCloseable {
     public ProgramRoutes routes() {
         return new ProgramRoutes(
                 Map.of(
-                        "/leme/cluster/status", handler("GET", _ -> status()),
+                        "/leme/cluster/status", handler("GET", _ -> report().with(LastBackup.read(context))),
                         "/leme/cluster/invitations", forAdministrators(this::invite),
                         "/leme/cluster/removals", forAdministrators(this::remove),
                         "/leme/cluster/kubeconfigs", forAdministrators(this::kubeconfig),
@@ -92,14 +93,16 @@ public final class ClusterRoutes implements AutoCloseable {
                         JoinProtocol.JOIN,
                                 handler(
                                         "POST",
-                                        exchange -> forApplicant(exchange, Admissions::join))));
+                                        exchange -> forApplicant(exchange, Admissions::join))),
+                Optional.of(new ClusterMetrics(() -> report().counts(), () -> LastBackup.read(context).time())));
     }
 
-    private Record status() {
+    private MachinesReport report() {
         return MachinesReport.of(
                 context.hasLocalMembers(),
                 local.map(LocalMachine::known).orElse(ClusterRecord.EMPTY),
-                local.map(each -> each.keys().phase()).orElse(Phase.NO_REPLACEMENT));
+                local.map(each -> each.keys().phase()).orElse(Phase.NO_REPLACEMENT),
+ local.map(LocalMachine::findings).orElse(List.of()));
     }
 
     private Record greeting() {

@@ -83,6 +83,11 @@ final class LocalMachine implements AutoCloseable {
         return known;
     }
 
+    /// What needs attention, beyond what the record shows.
+    List<MachinesReport.Finding> findings() {
+        return List.of();
+    }
+
     List<Member> members() {
         return client.maintenance().members(/* linearizable= */ true);
     }

@@ -241,6 +241,7 @@ public final class GatewayServer implements AutoCloseable {
         closer.add(PeriodicTask.start("memory", MEMORY_SWEEP_INTERVAL, () -> sweep(caches)));
         RequestMetrics metrics = api.context().metrics();
         metrics.bind(new MemoryMetrics(memory, caches::historyBytes));
+        programRoutes.metrics().ifPresent(metrics::bind);
         metrics.bind(
                 new StateMetrics(
                         VersionHandler.info(schemas.features()),
