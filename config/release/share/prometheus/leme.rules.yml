@@ -35,6 +35,23 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} is sick ({{ $labels.part }}): its log says why"
+      # A member that is down has its own alert.
+      - alert: LemeStoreBrokenLink
+        expr: >-
+          max by (job, from, to) (leme_store_broken_link{job="leme-store"})
+          and on (job, to) label_replace(etcd_server_id{job="leme-store"}, "to", "$1", "server_id", "(.*)")
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Member {{ $labels.from }} does not reach {{ $labels.to }}: the loss of another may stop the store"
+      - alert: LemeStoreMemberBehind
+        expr: >-
+          max by (job) (etcd_server_proposals_applied_total{job="leme-store"} offset 1m)
+          - on (job) group_right etcd_server_proposals_applied_total{job="leme-store"} > 10000
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} is more than {{ $value }} entries behind"
       - alert: LemeStoreDiverged
         expr: leme_store_sick{job="leme-store",part="lineage"} == 1
         for: 1m
@@ -60,11 +77,14 @@ groups:
         annotations:
           summary: "Syncs of the log on {{ $labels.instance }} take {{ $value }} s at p99"
       - alert: LemeStoreSpaceQuota
-        expr: etcd_mvcc_db_total_size_in_bytes{job="leme-store"} / etcd_server_quota_backend_bytes{job="leme-store"} > 0.9
+        expr: >-
+          etcd_mvcc_db_total_size_in_bytes{job="leme-store"} / etcd_server_quota_backend_bytes{job="leme-store"} > 0.9
+          or etcd_mvcc_db_total_size_in_bytes{job="leme-store"}
+          / (etcd_mvcc_db_total_size_in_bytes{job="leme-store"} + leme_store_disk_available_bytes{job="leme-store"}) > 0.9
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of its space quota, or of its disk if it has none"
+          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of what its quota and its disk allow"
       - alert: LemeStoreAlarm
         expr: etcd_debugging_server_alarms{job="leme-store"} > 0
         labels: {severity: critical}
@@ -154,6 +174,12 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not answer"
+      - alert: LemeGatewayNotReady
+        expr: leme_gateway_ready{job="leme-gateway"} == 0
+        for: 3m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} is not ready: /readyz?verbose names the check"
       - alert: LemeGatewayAbsent
         expr: count by (job) (last_over_time(up{job="leme-gateway"}[1d])) unless on (job) up{job="leme-gateway"}
         for: 3m
@@ -175,6 +201,40 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "Requests to {{ $labels.instance }} take {{ $value }} s at p99"
+  - name: leme-machines
+    rules:
+      - alert: LemeJoinUnfinished
+        expr: max by (job, kind) (leme_cluster_problems{job="leme-gateway",kind=~"unfinished_join"}) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "A machine has not finished joining: see 'leme status'"
+      - alert: LemeSettingsDiffer
+        expr: max by (job, kind) (leme_cluster_problems{job="leme-gateway",kind=~"different_settings|restart_needed"}) > 0
+        for: 25m
+        labels: {severity: warning}
+        annotations:
+          summary: "A machine does not run with the cluster's settings: see 'leme status'"
+      - alert: LemeFlagsMislead
+        expr: max by (job, kind) (leme_cluster_problems{job="leme-gateway",kind=~"remembered_flag|overridden_flag"}) > 0
+        for: 25m
+        labels: {severity: warning}
+        annotations:
+          summary: "A machine runs with other flags than it was given: see 'leme status'"
+      - alert: LemeKeyChangeUnfinished
+        expr: max by (job, kind) (leme_cluster_problems{job="leme-gateway",kind=~"ca_replacement|encryption_keys"}) > 0
+        for: 25m
+        labels: {severity: warning}
+        annotations:
+          summary: "A change of CAs or encryption keys is unfinished: see 'leme status'"
+      - alert: LemeBackupOld
+        expr: >-
+          time() - max(leme_backup_timestamp_seconds{job="leme-gateway"}) > 2 * 86400
+          unless time() - max(leme_archive_complete_timestamp_seconds{job="leme-store"}) < 2 * 86400
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The last backup is {{ $value | humanizeDuration }} old"
   - name: leme-certificates
     rules:
       - alert: LemeCertificateNotRenewed

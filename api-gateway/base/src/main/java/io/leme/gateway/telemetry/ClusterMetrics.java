@@ -15,11 +15,16 @@ public record ClusterMetrics(
         families.observeValues(
                 "leme_cluster_problems",
                 "Problems of the machines, which 'leme status' describes.",
-                series -> problems.get().forEach((kind, count) -> series.call(count.doubleValue(), kind)),
+                series ->
+                        problems.get()
+                                .forEach((kind, count) -> series.call(count.doubleValue(), kind)),
                 "kind");
         families.observeValues(
                 "leme_backup_timestamp_seconds",
                 "When 'leme backup' has last succeeded.",
-                series -> lastBackup.get().ifPresent(time -> series.call((double) time.getEpochSecond())));
+                series ->
+                        lastBackup
+                                .get()
+                                .ifPresent(time -> series.call((double) time.getEpochSecond())));
     }
 }

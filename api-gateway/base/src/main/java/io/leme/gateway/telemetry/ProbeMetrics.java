@@ -5,6 +5,8 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Gauge;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /// The results of health checks, for `/metrics/slis`. They have a registry of their own, because
 /// that path is scraped every few seconds. Thread-safe.
@@ -13,6 +15,7 @@ final class ProbeMetrics {
             new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final Gauge results;
     private final Counter runs;
+    private final Map<String, Boolean> ready = new ConcurrentHashMap<>();
 
     ProbeMetrics() {
         var families = new MetricFamilies(registry.getPrometheusRegistry());
@@ -33,8 +36,19 @@ final class ProbeMetrics {
     }
 
     void record(String probe, String check, boolean passed) {
+        if (probe.equals("readyz")) {
+            ready.put(check, passed);
+        }
         results.labelValues(check, probe).set(passed ? 1 : 0);
         runs.labelValues(check, probe, passed ? "success" : "error").inc();
+    }
+
+    /// Adds a summary to `/metrics`, so that an alert needs no second scrape job.
+    void bindTo(MetricFamilies families) {
+        families.observeValues(
+                "leme_gateway_ready",
+                "Whether each check of /readyz has passed when it last ran.",
+                series -> series.call(ready.containsValue(false) ? 0 : 1));
     }
 
     String scrape() {

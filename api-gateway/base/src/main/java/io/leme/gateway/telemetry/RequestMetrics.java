@@ -81,6 +81,7 @@ public final class RequestMetrics {
         new ProcessorMetrics().bindTo(registry);
         MetricFamilies families = families();
         ProcessMetric.all().forEach(families::observe);
+        probes.bindTo(families);
         sli =
                 families.histogram(
                         "apiserver_request_sli_duration_seconds",

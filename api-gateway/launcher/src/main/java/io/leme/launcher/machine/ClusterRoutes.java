@@ -1,6 +1,5 @@
 package io.leme.launcher.machine;
 
-import io.leme.gateway.telemetry.ClusterMetrics;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.client.LemeClient;
@@ -13,6 +12,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.server.ProgramRoutes;
+import io.leme.gateway.telemetry.ClusterMetrics;
 import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.machine.JoinProtocol.Application;
 import io.leme.launcher.machine.JoinProtocol.Greeting;
@@ -76,7 +76,8 @@ public final class ClusterRoutes implements AutoCloseable {
     public ProgramRoutes routes() {
         return new ProgramRoutes(
                 Map.of(
-                        "/leme/cluster/status", handler("GET", _ -> report().with(LastBackup.read(context))),
+                        "/leme/cluster/status",
+                                handler("GET", _ -> report().with(LastBackup.read(context))),
                         "/leme/cluster/invitations", forAdministrators(this::invite),
                         "/leme/cluster/removals", forAdministrators(this::remove),
                         "/leme/cluster/kubeconfigs", forAdministrators(this::kubeconfig),
@@ -94,7 +95,9 @@ public final class ClusterRoutes implements AutoCloseable {
                                 handler(
                                         "POST",
                                         exchange -> forApplicant(exchange, Admissions::join))),
-                Optional.of(new ClusterMetrics(() -> report().counts(), () -> LastBackup.read(context).time())));
+                Optional.of(
+                        new ClusterMetrics(
+                                () -> report().counts(), () -> LastBackup.read(context).time())));
     }
 
     private MachinesReport report() {
@@ -102,7 +105,7 @@ public final class ClusterRoutes implements AutoCloseable {
                 context.hasLocalMembers(),
                 local.map(LocalMachine::known).orElse(ClusterRecord.EMPTY),
                 local.map(each -> each.keys().phase()).orElse(Phase.NO_REPLACEMENT),
- local.map(LocalMachine::findings).orElse(List.of()));
+                local.map(LocalMachine::findings).orElse(List.of()));
     }
 
     private Record greeting() {

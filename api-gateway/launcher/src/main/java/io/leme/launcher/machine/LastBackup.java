@@ -1,7 +1,7 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.kv.ByteSequence;
 import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.RangeOptions;
@@ -23,7 +23,9 @@ record LastBackup(long epochMillis) {
         try (LemeClient client = context.store().get()) {
             Optional<KeyValue> stored =
                     client.kv()
-                            .rangeAsync(KeyRange.single(KEY), RangeOptions.standard().withSerializable(true))
+                            .rangeAsync(
+                                    KeyRange.single(KEY),
+                                    RangeOptions.standard().withSerializable(true))
                             .orTimeout(1, TimeUnit.SECONDS)
                             .join()
                             .first();

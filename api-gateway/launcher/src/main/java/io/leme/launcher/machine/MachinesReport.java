@@ -1,12 +1,12 @@
 package io.leme.launcher.machine;
 
-import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import java.util.Locale;
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.machinery.pki.ClusterKeys.Phase;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// What `leme status` can learn only from `leme up`.
 ///
 /// @param local whether the members are those of `--members`
-record MachinesReport(boolean local, List<Entry> machines, List<Finding> problems, LastBackup backup) {
+record MachinesReport(
+        boolean local, List<Entry> machines, List<Finding> problems, LastBackup backup) {
     /// A machine that has started, with the URL of its gateway.
     record Entry(String name, String gateway) {}
 
@@ -49,20 +50,23 @@ record MachinesReport(boolean local, List<Entry> machines, List<Finding> problem
         }
     }
 
-    static MachinesReport of(boolean local, ClusterRecord record, Phase phase, List<Finding> further) {
+    static MachinesReport of(
+            boolean local, ClusterRecord record, Phase phase, List<Finding> further) {
         List<Machine> started = record.machines().stream().filter(Machine::hasStarted).toList();
         List<Finding> problems = new ArrayList<>();
         for (Machine machine : record.machines()) {
             if (!machine.hasStarted()) {
                 problems.add(
                         new Finding(
-                                Kind.UNFINISHED_JOIN, machine.name() + " has not finished joining.",
+                                Kind.UNFINISHED_JOIN,
+                                machine.name() + " has not finished joining.",
                                 "Repeat its 'leme up --join', or run 'leme member remove %s'."
                                         .formatted(machine.name())));
             } else if (!differences(started.getFirst(), machine).isEmpty()) {
                 problems.add(
                         new Finding(
-                                Kind.DIFFERENT_SETTINGS, "%s and %s differ in %s."
+                                Kind.DIFFERENT_SETTINGS,
+                                "%s and %s differ in %s."
                                         .formatted(
                                                 started.getFirst().name(),
                                                 machine.name(),
@@ -73,17 +77,21 @@ record MachinesReport(boolean local, List<Entry> machines, List<Finding> problem
         if (phase != Phase.NO_REPLACEMENT) {
             problems.add(
                     new Finding(
-                            Kind.CA_REPLACEMENT, "The CA is being replaced, and the old one is still trusted.",
+                            Kind.CA_REPLACEMENT,
+                            "The CA is being replaced, and the old one is still trusted.",
                             phase == Phase.OLD_KEYS_SIGN
                                     ? "Run 'leme ca replace' again."
                                     : "Give clients new credentials, then run 'leme ca finish'."));
         }
         problems.addAll(further);
-return new MachinesReport(
+        return new MachinesReport(
                 local,
                 started.stream()
                         .map(each -> new Entry(each.name(), each.report().gateway()))
-                        .toList(), problems, LastBackup.UNKNOWN); }
+                        .toList(),
+                problems,
+                LastBackup.UNKNOWN);
+    }
 
     MachinesReport with(LastBackup last) {
         return new MachinesReport(local, machines, problems, last);
@@ -92,7 +100,13 @@ return new MachinesReport(
     /// The number of problems of every kind, by its label.
     Map<String, Long> counts() {
         return Stream.of(Kind.values())
-                .collect(Collectors.toMap(Kind::label, kind -> problems.stream().filter(each -> each.kind() == kind).count()));
+                .collect(
+                        Collectors.toMap(
+                                Kind::label,
+                                kind ->
+                                        problems.stream()
+                                                .filter(each -> each.kind() == kind)
+                                                .count()));
     }
 
     private static String differences(Machine one, Machine other) {

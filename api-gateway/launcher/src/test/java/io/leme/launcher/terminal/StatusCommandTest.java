@@ -38,8 +38,14 @@ class StatusCommandTest {
         String direct = "status --endpoints " + first;
         String throughGateway = "status --data-dir gateway";
 
-        expect(direct, 0, "\nm\\d +leader +healthy +\\d+ +\\S+B/\\S+B ", "loss of 1 member");
-        expect(throughGateway, 0, "\nm2 ", gateway.url() + " +ready");
+        expect(direct, 0, "\nm\\d +leader +healthy +\\d+ +\\S+B/\\S+B ", "loss of 1 member\n");
+        expect(
+                throughGateway,
+                0,
+                "\nm2 ",
+                gateway.url() + " +ready",
+                "all members reach each other",
+                "Release: +\\S+\\+\\w{8}\n");
         expect(throughGateway + " -o json", 0, "\"survives\": 1", "\"role\": \"leader\"");
         expect(throughGateway + " --as nobody", 1, "^leme status: you may not read");
 

@@ -32,7 +32,7 @@ public final class TestTerminal {
     private byte[] input = {};
 
     /// What a command printed.
-    record Printed(int code, String out, String err) {}
+    public record Printed(int code, String out, String err) {}
 
     public TestTerminal(Path folder) {
         this.folder = folder;
@@ -68,7 +68,7 @@ public final class TestTerminal {
     }
 
     /// @param line words that are separated by blanks
-    Printed run(String line) {
+    public Printed run(String line) {
         var out = new ByteArrayOutputStream();
         Printed printed = run(line, out);
         return new Printed(printed.code(), out.toString(StandardCharsets.UTF_8), printed.err());

@@ -1,16 +1,19 @@
 package io.leme.gateway.server;
 
-import io.leme.gateway.telemetry.ClusterMetrics;
-import java.util.Optional;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.telemetry.ClusterMetrics;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /// Paths and metrics that a program adds to the gateway that it runs.
 ///
 /// @param authorized by path; behind authentication and authorization
 /// @param open by path; audited, but they have to check credentials themselves
-public record ProgramRoutes(Map<String, Handler> authorized, Map<String, Handler> open, Optional<ClusterMetrics> metrics) {
+public record ProgramRoutes(
+        Map<String, Handler> authorized,
+        Map<String, Handler> open,
+        Optional<ClusterMetrics> metrics) {
     static final ProgramRoutes NONE = new ProgramRoutes(Map.of(), Map.of(), Optional.empty());
 
     Handler beside(Handler routes) {

@@ -32,6 +32,13 @@ public interface Health {
     ///   commit without it. It must not block.
     void damaged(Runnable whenSpared);
 
+    /// The paths between any two members that have been broken for some seconds, as far as this
+    /// member has seen or heard.
+    Set<Link> brokenLinks();
+
+    /// The calls of one member to another, by their IDs.
+    record Link(long from, long to) {}
+
     /// A part of a member that can be sick.
     enum Part {
         LOG("the writing of the log", "is much slower than on the other members"),

@@ -1,6 +1,10 @@
 package io.leme.store.config;
 
+import java.io.File;
+import java.io.IOException;
+import java.util.HexFormat;
 import java.util.Locale;
+import java.util.zip.ZipFile;
 
 /// The versions that this program reports.
 public final class Release {
@@ -35,6 +39,21 @@ public final class Release {
                         Runtime.version(),
                         System.getProperty("os.name").toLowerCase(Locale.ROOT),
                         arch);
+    }
+
+    /// The version and a checksum of Leme's jars, because many builds have one version.
+    public static String build() {
+        int checksum = 0;
+        for (String path : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            if (new File(path).getName().matches("leme-.*\\.jar")) {
+                try (var jar = new ZipFile(path)) {
+                    checksum += jar.stream().mapToInt(entry -> (int) entry.getCrc()).sum();
+                } catch (IOException _) {
+                    return lemeVersion();
+                }
+            }
+        }
+        return lemeVersion() + "+" + HexFormat.of().toHexDigits(checksum);
     }
 
     private static String lemeVersion() {

@@ -5,11 +5,13 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Health.Verdict;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -112,6 +114,28 @@ class IsolationTest {
                     "nothing hangs after more rounds than a hang takes",
                     () -> verdicts.size() > 7 && verdicts.getLast().equals(Verdict.ALONE));
             cluster.heal(node.member());
+        }
+    }
+
+    @Test
+    void theLeaderHearsThatItsFollowersDoNotReachEachOther() {
+        try (Cluster cluster = Cluster.start(directory, 3)) {
+            Cluster.Node leader = cluster.leader();
+            Health health = leader.log().health();
+            int one = cluster.others(leader.member()).getFirst();
+            int other = cluster.others(leader.member()).getLast();
+            var link =
+                    new Health.Link(
+                            cluster.node(one).log().leadership().self(),
+                            cluster.node(other).log().leadership().self());
+
+            cluster.relay(one, other).cut();
+            cluster.passTimeUntil(
+                    "it is reported", () -> health.brokenLinks().equals(Set.of(link)));
+
+            cluster.relay(one, other).heal();
+            cluster.relay(one, other).reset();
+            cluster.passTimeUntil("it is withdrawn", () -> health.brokenLinks().isEmpty());
         }
     }
 

@@ -77,7 +77,9 @@ record MemberAnswer(
                 status.size().totalBytes(),
                 metrics.text().isEmpty() ? null : disk(),
                 metrics.has("leme_archive_restorable") ? archive() : null,
-                metrics.firstExpiry());
+                metrics.firstExpiry(),
+                metrics.release(),
+                metrics.brokenLinks());
     }
 
     private DiskFigures disk() {

@@ -1,6 +1,7 @@
 package io.leme.gateway.history.store;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,6 +32,25 @@ public record MetricsPage(String text) {
                 .results()
                 .forEach(each -> values.put(each.group(1), Double.valueOf(each.group(2))));
         return values;
+    }
+
+    /// Null unless the server is of a release that exports them.
+    @Nullable List<StoreHealth.BrokenLink> brokenLinks() {
+        if (!text.contains("# TYPE leme_store_broken_link ")) {
+            return null;
+        }
+        return Pattern.compile("\nleme_store_broken_link\\{from=\"(\\w+)\",to=\"(\\w+)\"")
+                .matcher(text)
+                .results()
+                .map(each -> new StoreHealth.BrokenLink(each.group(1), each.group(2)))
+                .toList();
+    }
+
+    /// The release of a member; null if it is not Leme.
+    @Nullable String release() {
+        return byLabel("leme_build_info").keySet().stream()
+                .findFirst()
+                .orElse(text.contains("\nleme_store_") ? "0.5 or earlier" : null);
     }
 
     /// The server's certificate that expires first.

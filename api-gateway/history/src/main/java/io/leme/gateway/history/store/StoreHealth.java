@@ -2,8 +2,11 @@ package io.leme.gateway.history.store;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// What the members of a store say about themselves. Its JSON is served at [StatusHandler#PATH] and
@@ -56,13 +59,19 @@ public record StoreHealth(
 
     /// @param lagEntries how many fewer it has applied than the most advanced member
     /// @param disk null if its metrics could not be read, as are the following
+    /// @param brokenLinks between any two members, as far as this one knows
     public record MemberFigures(
             boolean hasLeader,
             long lagEntries,
             long sizeBytes,
             @Nullable DiskFigures disk,
             @Nullable ArchiveFigures archive,
-            @Nullable Expiry certificate) {}
+            @Nullable Expiry certificate,
+            @Nullable String release,
+            @Nullable List<BrokenLink> brokenLinks) {}
+
+    /// The calls of one member to another get no answer. Both are IDs.
+    public record BrokenLink(String from, String to) {}
 
     /// @param limitBytes the size that the quota and the free space allow; 0 if unknown
     /// @param syncSeconds the mean time of a sync of the log since the member's start
@@ -89,14 +98,47 @@ public record StoreHealth(
         return voters() / 2 + 1;
     }
 
-    /// How many more voters may fail. Only those count that answer, have a leader and are not sick.
+    /// Whether a member tells which members reach each other. etcd and Leme 0.5 do not.
+    @JsonProperty
+    public boolean linksChecked() {
+        return figures().anyMatch(each -> each.brokenLinks() != null);
+    }
+
+    public Stream<MemberFigures> figures() {
+        return members.stream().flatMap(each -> Stream.ofNullable(each.status()));
+    }
+
+    /// Whether any member knows that the calls of `from` to `to` get no answer.
+    public boolean isBroken(MemberHealth from, MemberHealth to) {
+        var link = new BrokenLink(from.id(), to.id());
+        return figures()
+                .anyMatch(each -> each.brokenLinks() != null && each.brokenLinks().contains(link));
+    }
+
+    /// How many more voters may fail. Only those count that answer, have a leader, are not sick,
+    /// and all reach each other. One that reaches a quorum is not enough, because its log may be
+    /// too short to win an election.
     @JsonProperty
     public long survives() {
-        long sound =
+        List<MemberHealth> sound =
                 members.stream()
                         .filter(each -> each.votes() && each.error().isEmpty())
                         .filter(each -> each.status() != null && each.status().hasLeader())
-                        .count();
-        return Math.max(0, sound - quorum());
+                        .toList();
+        List<MemberHealth> linked = new ArrayList<>();
+        sound.stream()
+                .sorted(Comparator.comparingLong(each -> countParted(each, sound)))
+                .forEachOrdered(each -> {
+                    if (countParted(each, linked) == 0) {
+                        linked.add(each);
+                    }
+                });
+        return Math.max(0, linked.size() - quorum());
+    }
+
+    private long countParted(MemberHealth member, List<MemberHealth> others) {
+        return others.stream()
+                .filter(each -> isBroken(member, each) || isBroken(each, member))
+                .count();
     }
 }

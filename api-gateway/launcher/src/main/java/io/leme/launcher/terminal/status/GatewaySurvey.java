@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.common.net.ConnectionFailure;
 import io.leme.gateway.history.store.MetricsPage;
 import io.leme.gateway.history.store.StatusHandler;
+import io.leme.gateway.history.store.StoreHealth;
 import io.leme.gateway.history.store.StoreSurvey;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.TerminalFailure;
+import io.leme.launcher.terminal.status.StatusReport.Backups;
 import io.leme.launcher.terminal.status.StatusReport.GatewayHealth;
 import io.leme.launcher.terminal.status.StatusReport.GatewayState;
 import io.leme.launcher.terminal.status.StatusReport.Trouble;
@@ -25,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Asks the gateway of a kubeconfig about its cluster, and each gateway about itself.
 final class GatewaySurvey {
@@ -83,18 +86,30 @@ final class GatewaySurvey {
                 .orElse(ClusterSetup.SEPARATE);
     }
 
+    StatusReport reportWith(List<StoreHealth> stores) {
+        return new StatusReport(stores, gateways(), backups(), problems());
+    }
+
     /// Those that `leme up` has found itself.
-    List<Trouble> problems() {
+    private List<Trouble> problems() {
         return up.stream()
                 .flatMap(each -> each.path("problems").valueStream())
                 .map(each ->
-                        new Trouble(each.path("problem").asText(), each.path("remedy").asText()))
+                        new Trouble(
+                                each.path("problem").asText(),
+                                each.path("remedy").asText(),
+                                each.path("alert").asText()))
                 .toList();
+    }
+
+    private @Nullable Backups backups() {
+        long millis = up.map(each -> each.at("/backup/epochMillis").asLong(-1)).orElse(-1L);
+        return millis < 0 ? null : new Backups(millis / 1000);
     }
 
     /// The selected one is left out if a listed one is as ready, because it is then another name or
     /// a load balancer.
-    List<GatewayHealth> gateways() {
+    private List<GatewayHealth> gateways() {
         List<GatewayHealth> all =
                 new ArrayList<>(listed.stream().map(CompletableFuture::join).toList());
         GatewayHealth own = selected.join();

@@ -33,7 +33,7 @@ record Remedies(ClusterSetup setup, String directory) {
                 : "Start 'leme up' on its machine with its usual flags; if it runs, read its log.";
     }
 
-    /// @param mayReplace whether there is a quorum that could remove it
+    /// @param mayReplace whether a healthy quorum has its data, and could remove it
     String bringBack(MemberHealth member, boolean mayReplace) {
         if (setup == ClusterSetup.LOCAL) {
             return "'leme up' restarts a member that has ended. If this lasts, read "
@@ -87,7 +87,13 @@ record Remedies(ClusterSetup setup, String directory) {
                         : "If its data is damaged, restore a backup into a new directory with "
                                 + (setup == ClusterSetup.SEPARATE
                                         ? "'leme snapshot restore'."
-                                        : "'leme up --from'."));
+                                        : "'leme restore FILE --key-file KEY'."));
+    }
+
+    String takeBackup() {
+        return setup == ClusterSetup.SEPARATE
+                ? "Take a backup with 'leme snapshot save FILE'."
+                : "Take a backup with 'leme backup FILE --key-file KEY'.";
     }
 
     private String credentials() {

@@ -11,7 +11,6 @@ import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.api.UpAddresses;
-import io.leme.launcher.terminal.status.StatusReport.GatewayHealth;
 import io.leme.launcher.terminal.status.StatusReport.Trouble;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Terminal;
@@ -41,7 +40,7 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
             report = report();
         }
         switch (format) {
-            case TEXT -> new StatusText(terminal.out(), terminal.clock().getZone()).print(report);
+            case TEXT -> new StatusText(terminal.out(), terminal.clock()).print(report);
             case JSON -> Documents.json(new JsonMapper().valueToTree(report), terminal.out());
         }
         return report.problems().isEmpty();
@@ -79,7 +78,7 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
                         "Start 'leme up', or name a cluster with --data-dir, "
                                 + "--kubeconfig or --endpoints.");
             }
-            return diagnose(List.of(store), List.of(), List.of(), remedies);
+            return diagnose(new StatusReport(List.of(store), List.of(), null, List.of()), remedies);
         }
     }
 
@@ -98,17 +97,19 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
                 var unstarted =
                         new Trouble(
                                 "The gateway has not started yet.",
-                                "It starts when 'leme up' runs and the store has a quorum.");
+                                "It starts when 'leme up' runs and the store has a quorum.",
+                                StatusAlert.GATEWAY_DOWN.rule);
                 return diagnose(
-                        List.of(members.health(STORE)), List.of(), List.of(unstarted), remedies);
+                        new StatusReport(
+                                List.of(members.health(STORE)),
+                                List.of(),
+                                null,
+                                List.of(unstarted)),
+                        remedies);
             }
             try (ClusterConnection api = cluster.connect(terminal)) {
                 var gateways = new GatewaySurvey(api);
-                return diagnose(
-                        List.of(members.health(STORE)),
-                        gateways.gateways(),
-                        gateways.problems(),
-                        remedies);
+                return diagnose(gateways.reportWith(List.of(members.health(STORE))), remedies);
             }
         }
     }
@@ -117,9 +118,8 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
         try (ClusterConnection api = cluster.connect(terminal)) {
             var gateways = new GatewaySurvey(api);
             return diagnose(
-                    gateways.stores().map(StatusCommand::parse).orElse(List.of()),
-                    gateways.gateways(),
-                    gateways.problems(),
+                    gateways.reportWith(
+                            gateways.stores().map(StatusCommand::parse).orElse(List.of())),
                     new Remedies(gateways.setup(), ANY_DIRECTORY));
         }
     }
@@ -142,12 +142,7 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
                 endpoints.urls(terminal), url -> clients.apply(List.of(url)), metrics);
     }
 
-    private StatusReport diagnose(
-            List<StoreHealth> stores,
-            List<GatewayHealth> gateways,
-            List<Trouble> known,
-            Remedies remedies) {
-        return StatusDiagnosis.of(
-                new StatusReport(stores, gateways, known), remedies, terminal.clock().instant());
+    private StatusReport diagnose(StatusReport facts, Remedies remedies) {
+        return StatusDiagnosis.of(facts, remedies, terminal.clock().instant());
     }
 }

@@ -8,12 +8,18 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The result of `leme status`, and the form of its JSON.
+///
+/// @param backups null unless a gateway of `leme up` has told of them
 record StatusReport(
-        List<StoreHealth> stores, List<GatewayHealth> gateways, List<Trouble> problems) {
+        List<StoreHealth> stores,
+        List<GatewayHealth> gateways,
+        @Nullable Backups backups,
+        List<Trouble> problems) {
     enum GatewayState {
         READY,
         UNREADY,
@@ -36,13 +42,36 @@ record StatusReport(
             String error,
             @Nullable Expiry certificate) {}
 
-    record Trouble(String problem, String remedy) {}
+    /// @param alert the name of the rule that fires for it; empty if a gateway of 0.5 has found it
+    record Trouble(String problem, String remedy, String alert) {}
+
+    /// @param lastEpochSeconds of `leme backup`; 0 if it has never run
+    record Backups(long lastEpochSeconds) {}
 
     /// @param server the name of a member, or the URL of a gateway
     record FirstExpiry(String server, String file, long epochSeconds) {
         Instant time() {
             return Instant.ofEpochSecond(epochSeconds);
         }
+    }
+
+    /// The last moment that an archive can restore.
+    private Optional<Instant> archived() {
+        return stores.stream()
+                .flatMap(StoreHealth::figures)
+                .flatMap(each -> Stream.ofNullable(each.archive()))
+                .filter(each -> each.restorable() && each.completeEpochSeconds() > 0)
+                .map(each -> Instant.ofEpochSecond(each.completeEpochSeconds()))
+                .max(Comparator.naturalOrder());
+    }
+
+    /// The last moment that `leme backup` or an archive has saved.
+    Optional<Instant> lastBackup() {
+        Stream<Instant> taken =
+                Stream.ofNullable(backups)
+                        .filter(each -> each.lastEpochSeconds() > 0)
+                        .map(each -> Instant.ofEpochSecond(each.lastEpochSeconds()));
+        return Stream.concat(taken, archived().stream()).max(Comparator.naturalOrder());
     }
 
     /// The first to expire among those of all servers.

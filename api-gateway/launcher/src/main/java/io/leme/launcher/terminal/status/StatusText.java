@@ -15,17 +15,21 @@ import io.leme.launcher.terminal.text.AlignedTable;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.top.TopCells;
+import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Prints a [StatusReport]. Scripts find a member by the role in the second column of its row.
-record StatusText(Output out, ZoneId zone) {
+record StatusText(Output out, Clock clock) {
     private static final String UNKNOWN = "-";
 
     void print(StatusReport report) {
@@ -38,6 +42,13 @@ record StatusText(Output out, ZoneId zone) {
                         List.of("MEMBER", "ROLE", "STATE", "LAG", "DISK", "SYNC", "URL"),
                         store.members().stream().map(StatusText::row));
                 summary(store);
+                if (report.backups() != null) {
+                    fact(
+                            "Backup",
+                            report.lastBackup()
+                                    .map(this::age)
+                                    .orElse("none yet; see 'leme backup'"));
+                }
                 out.line("");
             }
         }
@@ -53,7 +64,8 @@ record StatusText(Output out, ZoneId zone) {
                     Printable.of(
                                     "First certificate to expire: %s, %s of %s"
                                             .formatted(
-                                                    LocalDate.ofInstant(first.time(), zone),
+                                                    LocalDate.ofInstant(
+                                                            first.time(), clock.getZone()),
                                                     first.file(),
                                                     first.server()))
                             + "\n");
@@ -103,6 +115,10 @@ record StatusText(Output out, ZoneId zone) {
 
     private void summary(StoreHealth store) {
         fact("Cluster", tolerance(store));
+        if (store.members().size() > 1) {
+            fact("Links", links(store));
+        }
+        releases(store);
         fact("Revision", Long.toString(store.revision()));
         fact(
                 "Alarms",
@@ -112,12 +128,7 @@ record StatusText(Output out, ZoneId zone) {
                                 .map(RaisedAlarm::kind)
                                 .distinct()
                                 .collect(Collectors.joining(", ")));
-        fact(
-                "Archive",
-                archive(
-                        store.members().stream()
-                                .flatMap(each -> Stream.ofNullable(each.status()))
-                                .toList()));
+        fact("Archive", archive(store.figures().toList()));
         SourceLag follow = store.follow();
         if (follow != null) {
             fact(
@@ -137,7 +148,58 @@ record StatusText(Output out, ZoneId zone) {
                 ? "survives no further loss"
                 : "survives the loss of "
                         + store.survives()
-                        + (store.survives() == 1 ? " member" : " members");
+                        + (store.survives() == 1 ? " member" : " members")
+                        + (store.linksChecked() ? "" : ", if all reach each other");
+    }
+
+    private static String links(StoreHealth store) {
+        if (!store.linksChecked()) {
+            return "unknown, because no member reports them";
+        }
+        List<MemberHealth> all = store.members();
+        List<MemberHealth> up = all.stream().filter(each -> each.status() != null).toList();
+        if (up.equals(all)
+                && all.stream()
+                        .noneMatch(from -> all.stream().anyMatch(to -> store.isBroken(from, to)))) {
+            return "all members reach each other";
+        }
+        return up.stream()
+                .map(from -> {
+                    String reached =
+                            up.stream()
+                                    .filter(to -> !to.equals(from) && !store.isBroken(from, to))
+                                    .map(MemberHealth::name)
+                                    .collect(Collectors.joining(", "));
+                    return from.name() + " reaches " + (reached.isEmpty() ? "none" : reached);
+                })
+                .collect(Collectors.joining("; "));
+    }
+
+    private void releases(StoreHealth store) {
+        Map<String, List<String>> names = new TreeMap<>();
+        for (MemberHealth each : store.members()) {
+            if (each.status() != null && each.status().release() != null) {
+                names.computeIfAbsent(each.status().release(), _ -> new ArrayList<>())
+                        .add(each.name());
+            }
+        }
+        names.forEach((release, members) ->
+                fact(
+                        "Release",
+                        names.size() == 1
+                                ? release
+                                : release + " on " + String.join(", ", members)));
+    }
+
+    private String age(Instant time) {
+        long minutes = Math.max(0, Duration.between(time, clock.instant()).toMinutes());
+        String age =
+                minutes < 120
+                        ? minutes + " min"
+                        : minutes < 48 * 60
+                                ? minutes / 60 + " hours"
+                                : minutes / (24 * 60) + " days";
+        return age + " ago, at " + HumanTime.format(time, clock.getZone());
     }
 
     private String archive(List<MemberFigures> members) {
@@ -149,7 +211,8 @@ record StatusText(Output out, ZoneId zone) {
                         time == 0
                                 ? "empty"
                                 : "reaches to "
-                                        + HumanTime.format(Instant.ofEpochSecond(time), zone))
+                                        + HumanTime.format(
+                                                Instant.ofEpochSecond(time), clock.getZone()))
                 .orElse(
                         members.stream().allMatch(each -> each.disk() == null)
                                 ? "unknown, because /metrics can't be read at the members' URLs"

@@ -19,6 +19,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +31,9 @@ public final class HealthMonitor implements Health {
 
     /// Disks are no quicker where the election timeout is short.
     private static final long MIN_ROUND_MILLIS = 500;
+
+    /// A busy or restarting member misses a few rounds.
+    private static final int ROUNDS_TO_BREAK = 8;
 
     private final Duration round;
     private final HealthJudge judge;
@@ -46,6 +50,7 @@ public final class HealthMonitor implements Health {
     private volatile Verdict verdict = Verdict.ALONE;
     private final CompletableFuture<Void> spared = new CompletableFuture<>();
     private volatile boolean damaged;
+    private volatile Map<Link, Integer> failedRounds = Map.of();
     private long readFailuresBefore;
     private long checkedNanos;
 
@@ -109,6 +114,14 @@ public final class HealthMonitor implements Health {
         listeners.add(listener);
     }
 
+    @Override
+    public Set<Link> brokenLinks() {
+        return failedRounds.entrySet().stream()
+                .filter(each -> each.getValue() == ROUNDS_TO_BREAK)
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     /// Whether another member has last reported that it is fit to lead.
     public boolean isHealthy(long member) {
         return exchange.lastReport(member).filter(HealthReport::isFit).isPresent();
@@ -122,7 +135,18 @@ public final class HealthMonitor implements Health {
         }
         checkedNanos = now;
         Vitals own = measure();
-        HealthJudge.Judgment judgment = judge.judge(own, exchange.view(round));
+        PeerView view = exchange.view(round);
+        failedRounds =
+                view.brokenLinks()
+                        .collect(
+                                Collectors.toMap(
+                                        link -> link,
+                                        link ->
+                                                Math.min(
+                                                        ROUNDS_TO_BREAK,
+                                                        failedRounds.getOrDefault(link, 0) + 1),
+                                        Math::max));
+        HealthJudge.Judgment judgment = judge.judge(own, view);
         Verdict before = verdict;
         verdict = diverged.getAsBoolean() ? Verdict.DIVERGED : judgment.verdict();
         HealthReport report = judgment.report();

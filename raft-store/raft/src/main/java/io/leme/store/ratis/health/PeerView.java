@@ -1,9 +1,11 @@
 package io.leme.store.ratis.health;
 
+import io.leme.store.consensus.Health.Link;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// What a member knows of its cluster in one round.
 ///
@@ -37,6 +39,15 @@ record PeerView(
     /// Whether calls between this member and `peer` work in both directions.
     boolean isLinkedTo(HealthReport peer) {
         return !unreached.contains(peer.member()) && !peer.unreached().contains(self);
+    }
+
+    /// The calls of this member and of the reporting ones that get no answer.
+    Stream<Link> brokenLinks() {
+        return Stream.concat(
+                unreached.stream().map(to -> new Link(self, to)),
+                reports.stream()
+                        .flatMap(peer ->
+                                peer.unreached().stream().map(to -> new Link(peer.member(), to))));
     }
 
     /// The votes that `candidate` can get without this member's.

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -93,6 +94,12 @@ public final class StoreMetrics {
                 "Version of the server.",
                 "server_version",
                 Release.ETCD_VERSION);
+        // Now, because an upgrade replaces the files before the process ends.
+        var build = CompletableFuture.supplyAsync(Release::build, Thread::startVirtualThread);
+        metrics.gauges(
+                "leme_build_info",
+                "Version of Leme, and a checksum of its code.",
+                series -> series.put(Labels.of("version", build.join()), 1));
         metrics.info(
                 "etcd_cluster_version",
                 "Version of the cluster.",
@@ -118,6 +125,16 @@ public final class StoreMetrics {
                 "leme_store_stepped_aside",
                 "Whether this member turns clients away. 1 is yes, 0 is no.",
                 series -> series.put(Labels.NONE, health.verdict().aside() ? 1 : 0));
+        metrics.gauges(
+                "leme_store_broken_link",
+                "1 for each member whose calls to another get no answer, by their ids.",
+                series ->
+                        health.brokenLinks()
+                                .forEach(link ->
+                                        series.put(
+                                                Labels.of("from", Long.toHexString(link.from()))
+                                                        .and("to", Long.toHexString(link.to())),
+                                                1)));
         var aside = new AtomicBoolean();
         var times = new LongAdder();
         health.onVerdict(verdict -> {

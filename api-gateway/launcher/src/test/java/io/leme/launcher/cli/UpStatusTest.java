@@ -1,0 +1,38 @@
+package io.leme.launcher.cli;
+
+import static io.leme.fixtures.Eventually.assertEventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("server")
+class UpStatusTest {
+    @Test
+    void anOldBackupIsAProblemAndAMetric(@TempDir Path folder) throws Exception {
+        try (TestMachine machine = new TestMachine(folder.resolve("a")).found();
+                LemeClient store = machine.store("gateway")) {
+            assertEventually(() ->
+                    assertThat(machine.leme().run("status").out())
+                            .contains("Backup:   none yet", "Nothing needs attention"));
+
+            store.kv()
+                    .put(
+                            ByteSequence.utf8("leme/cluster/backup"),
+                            ByteSequence.utf8("{\"epochMillis\":5000}"));
+
+            assertEventually(() ->
+                    assertThat(machine.leme().run("status -o json").out())
+                            .contains("\"alert\": \"LemeBackupOld\""));
+            assertThat(machine.send("GET", "/metrics", "").lines())
+                    .contains(
+                            "leme_backup_timestamp_seconds 5.0",
+                            "leme_cluster_problems{kind=\"unfinished_join\"} 0.0",
+                            "leme_gateway_ready 1.0");
+        }
+    }
+}
