@@ -206,13 +206,13 @@ public final class SourceCheck {
 
     private static FollowException otherData(Path directory) {
         return new FollowException(
-                directory + " holds other data; a follower needs an empty data directory");
+                directory + " holds other data; a follower needs another data directory");
     }
 
     static FollowException otherSource(FollowState state) {
         return new FollowException(
                 "the data directory holds a copy of another cluster, at "
                         + String.join(",", state.source().endpoints())
-                        + "; a new source needs an empty data directory");
+                        + "; a new source needs another data directory");
     }
 }

@@ -112,13 +112,13 @@ public final class SelfRepair {
 
     /// The commands for a member that cannot use its files.
     public static String wayOut(long self, List<Member> others) {
-        String restore = "restore a backup into an empty directory with 'leme snapshot restore'";
+        String restore = "restore a backup into a new directory with 'leme snapshot restore'";
         if (others.isEmpty()) {
             return "To recover, " + restore;
         }
         return """
         If the other members run, start this one again, or replace it: \
-        'etcdctl member remove %x', 'etcdctl member add', and a start with an empty \
+        'etcdctl member remove %x', 'etcdctl member add', and a start with another \
         directory. If they cannot get a quorum, start an intact member with \
         --force-new-cluster, or %s\
         """
