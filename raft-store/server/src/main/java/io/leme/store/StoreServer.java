@@ -93,6 +93,7 @@ public final class StoreServer implements AutoCloseable {
     private final ApplyEventDispatcher events;
     private final MemberPorts ports;
     private Optional<Health> health = Optional.empty();
+    private Optional<MembershipTasks> membershipTasks = Optional.empty();
 
     /// The data directory, until the peer port is open. A member without data neither campaigns nor
     /// votes before that.
@@ -201,6 +202,12 @@ public final class StoreServer implements AutoCloseable {
         return removed.copy();
     }
 
+    /// Tells the members at these URLs of this one's new peer URL, and completes when the log has
+    /// it. Fails if this member runs elsewhere too.
+    public CompletableFuture<Void> move(List<String> others) {
+        return membershipTasks.orElseThrow().move(others, published);
+    }
+
     /// Names a part that hangs, if there is one.
     public Optional<String> stall() {
         return health.flatMap(it -> it.verdict().hung()).map(Health.Part::subject);
@@ -247,6 +254,7 @@ public final class StoreServer implements AutoCloseable {
         ports.open(served.services, log.node, stored.state);
         publish(served.membership, log.proposals, log.node, served.upgrade);
         health = Optional.of(log.node.health());
+        membershipTasks = Optional.of(served.membership);
     }
 
     private StateStage openState(FatalErrorHandler halt) throws IOException {

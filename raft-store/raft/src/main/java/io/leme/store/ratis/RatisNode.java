@@ -10,6 +10,7 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
+import io.leme.store.consensus.PeerEndpoint;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.Voter;
@@ -24,6 +25,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
@@ -113,6 +115,20 @@ public final class RatisNode implements AutoCloseable {
 
     public PeerCalls peerCalls() {
         return assembly.peerCalls;
+    }
+
+    /// As [PeerCalls#call], of whichever member of this cluster is at `endpoint`.
+    public CompletableFuture<byte[]> callAt(
+            PeerEndpoint endpoint, byte kind, byte[] payload, Duration timeout) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return assembly.channels.callAt(endpoint, kind, payload, timeout);
+                    } catch (IOException silent) {
+                        throw new CompletionException(silent);
+                    }
+                },
+                Thread::startVirtualThread);
     }
 
     public Membership membership() {

@@ -23,6 +23,7 @@ import io.leme.store.service.cluster.KnownCluster;
 import io.leme.store.service.cluster.Members;
 import io.leme.store.service.cluster.PeerAddresses;
 import io.leme.store.service.cluster.RaftMembershipReconciler;
+import io.leme.store.service.cluster.Relocation;
 import io.leme.store.service.cluster.RevisionClock;
 import io.leme.store.service.cluster.SelfRemoval;
 import io.leme.store.service.cluster.StatusExchange;
@@ -53,6 +54,7 @@ public final class MembershipTasks {
     private final StoreExecutors threads;
     private final PeerAddresses addresses;
     private final StatusExchange exchange;
+    private final Relocation relocation;
     private final RaftMembershipReconciler reconciler;
     private final SelfRemoval removal;
     private final FirstStartCheck firstStart;
@@ -84,6 +86,9 @@ public final class MembershipTasks {
                 new KnownCluster(
                         directory, members, () -> state.applied().index(), peers, threads.disks);
         addresses = new PeerAddresses(self(settings), known, members, log);
+        String url = settings.member().urls().peer().getFirst().toString();
+        relocation =
+                new Relocation(leadership.self(), url, members, addresses, peers, node::callAt);
         exchange = new StatusExchange(leadership, node.voter(), log, peers, known, addresses);
         reconciler =
                 new RaftMembershipReconciler(
@@ -168,6 +173,15 @@ public final class MembershipTasks {
                         voter.history() == Voter.History.LOST
                                 ? CompletableFuture.runAsync(() -> refilled(voter), threads.disks)
                                 : CompletableFuture.completedFuture(null));
+    }
+
+    /// As [Relocation.Move].
+    public CompletableFuture<Void> move(List<String> others, CompletableFuture<Void> published) {
+        var move = relocation.new Move(others, published::isDone);
+        tasks.submit(move);
+        var _ = published.thenRun(() -> tasks.submit(move));
+        tasks.schedule(EXCHANGE, move);
+        return move.completed();
     }
 
     /// With `--odd-voters` the only member takes the peer URLs that it advertises now, because

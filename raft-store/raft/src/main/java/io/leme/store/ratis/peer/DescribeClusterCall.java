@@ -22,16 +22,20 @@ public final class DescribeClusterCall {
     public static byte[] send(
             Address member, Optional<PeerTls> tls, Duration timeout, Ticker ticker)
             throws IOException {
-        return send(member, PeerTlsHandlers.of(tls, ticker), 0, timeout);
+        var request = OutboundMessage.of(PeerProtocol.header(0, PeerProtocol.DESCRIBE));
+        return send(member, PeerTlsHandlers.of(tls, ticker), request, timeout);
     }
 
-    /// @param cluster the only one that may answer; 0 for any
+    /// Sends any request, on a connection of its own.
     static byte[] send(
-            Address member, Optional<PeerTlsHandlers> tls, long cluster, Duration timeout)
+            Address member,
+            Optional<PeerTlsHandlers> tls,
+            OutboundMessage request,
+            Duration timeout)
             throws IOException {
         try (var loop = new PeerEventLoop(timeout)) {
             var link = new PeerLink(loop, 0, member, tls);
-            var request = OutboundMessage.of(PeerProtocol.header(cluster, PeerProtocol.DESCRIBE));
+
             return PeerReply.unwrap(
                     UnaryPeerCall.await(
                             UnaryPeerCall.start(

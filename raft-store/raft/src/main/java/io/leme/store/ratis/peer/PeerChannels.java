@@ -110,12 +110,17 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
 
     /// Returns when a member of this cluster has answered at `endpoint`.
     public void probe(PeerEndpoint endpoint, Duration timeout) throws IOException {
-        var _ =
-                DescribeClusterCall.send(
-                        Address.of(endpoint),
-                        tls.filter(each -> endpoint.secure() || each.isRequired()),
-                        cluster,
-                        timeout);
+        var _ = callAt(endpoint, PeerProtocol.DESCRIBE, new byte[0], timeout);
+    }
+
+    /// Calls whichever member of this cluster is at `endpoint`, and waits for the reply.
+    public byte[] callAt(PeerEndpoint endpoint, byte kind, byte[] payload, Duration timeout)
+            throws IOException {
+        return DescribeClusterCall.send(
+                Address.of(endpoint),
+                tls.filter(each -> endpoint.secure() || each.isRequired()),
+                OutboundMessage.of(PeerProtocol.header(cluster, kind), payload),
+                timeout);
     }
 
     /// Begins a call of any method of the peer port.

@@ -122,6 +122,15 @@ public final class PeerAddresses {
         return Optional.ofNullable(routes.get(member)).map(route -> route.current);
     }
 
+    /// Calls a member where it has said that it is, until its peer URLs change.
+    synchronized void locate(long member, PeerEndpoint endpoint) {
+        Route route = routes.get(member);
+        if (route != null) {
+            route.located = true;
+            route.use(endpoint);
+        }
+    }
+
     private static boolean isOfAnother(
             PeerEndpoint endpoint, long member, Map<Long, List<PeerEndpoint>> listed) {
         return listed.entrySet().stream()
@@ -129,7 +138,7 @@ public final class PeerAddresses {
     }
 
     /// Without Unix sockets, which only a member that is alone can have.
-    private static List<PeerEndpoint> endpoints(List<String> urls) {
+    static List<PeerEndpoint> endpoints(List<String> urls) {
         return urls.stream()
                 .map(url -> new SocketUrl(URI.create(url)))
                 .filter(url -> url.unixPath().isEmpty())
@@ -144,6 +153,10 @@ public final class PeerAddresses {
         private boolean answered;
         private boolean searching;
         private long runs;
+        private List<PeerEndpoint> lastListed = List.of();
+
+        /// Nothing is searched then, because another member may answer at a listed URL.
+        private boolean located;
 
         Route(long member, PeerEndpoint first) {
             this.member = member;
@@ -152,7 +165,11 @@ public final class PeerAddresses {
         }
 
         void check(List<PeerEndpoint> listed, Optional<PeerEndpoint> logged) {
-            if (searching || (answered && (listed.isEmpty() || listed.contains(current)))) {
+            located &= listed.equals(lastListed);
+            lastListed = listed;
+            if (located
+                    || searching
+                    || (answered && (listed.isEmpty() || listed.contains(current)))) {
                 return;
             }
             Set<PeerEndpoint> candidates = new LinkedHashSet<>(listed);
@@ -196,15 +213,21 @@ public final class PeerAddresses {
         private void found(PeerEndpoint endpoint) {
             synchronized (PeerAddresses.this) {
                 searching = false;
-                answered = true;
-                if (!endpoint.equals(current)) {
-                    LOG.info(
-                            "member {} is called at {} from now on",
-                            Long.toHexString(member),
-                            endpoint);
-                    current = endpoint;
-                    membership.setAddress(member, endpoint);
+                if (!located) {
+                    use(endpoint);
                 }
+            }
+        }
+
+        private void use(PeerEndpoint endpoint) {
+            answered = true;
+            if (!endpoint.equals(current)) {
+                LOG.info(
+                        "member {} is called at {} from now on",
+                        Long.toHexString(member),
+                        endpoint);
+                current = endpoint;
+                membership.setAddress(member, endpoint);
             }
         }
     }
