@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /// Authenticates callers by a static table of tokens, in the format of kube-apiserver's
 /// `--token-auth-file`: one line per user, `token,user,uid,"group1,group2"`, where the groups are
-/// optional. The tokens are valid for the gateway as audience only.
+/// optional. A line that begins with `#` is a comment. The tokens are valid for the gateway as
+/// audience only.
 ///
 /// Tokens are stored and looked up by their SHA-256, so that the duration of a look-up reveals
 /// nothing about the correct characters of a guess.
@@ -57,7 +58,7 @@ public final class TokenFileAuthenticator implements Authenticator {
         int number = 0;
         for (String line : text.replaceFirst("^\\uFEFF", "").lines().toList()) {
             number++;
-            if (line.isBlank()) {
+            if (line.isBlank() || line.stripLeading().startsWith("#")) {
                 continue;
             }
             String place = source + " line " + number;
