@@ -8,6 +8,7 @@ import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.UpBackup;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.Move;
 import io.leme.store.StoreServer;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberDirectory;
@@ -32,7 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class EmbeddedStore {
     static final String REMOVED =
             "this member has been removed from its cluster; to join again, it needs a new"
-                    + " invitation and an empty --data-dir";
+                    + " invitation and another --data-dir. Keep this one until 'leme status' shows"
+                    + " that the cluster is healthy";
 
     private static final Logger LOG = LoggerFactory.getLogger(EmbeddedStore.class);
     private static final int BROKEN = 3;
@@ -96,7 +98,8 @@ public final class EmbeddedStore {
         }
         StoreServer store = StoreServer.start(storeSettings, halt);
         try {
-            CompletableFuture.anyOf(store.ready(), store.removed()).get();
+            var moved = new Move(settings.data()).finish(store::move);
+            CompletableFuture.anyOf(moved.thenCompose(_ -> store.ready()), store.removed()).get();
             if (store.removed().isDone()) {
                 store.close();
                 throw new StartupException(REMOVED);
@@ -104,8 +107,8 @@ public final class EmbeddedStore {
             return store;
         } catch (ExecutionException e) {
             store.close();
-            throw new StartupException("the store did not become ready: " + e, e);
-        } catch (InterruptedException e) {
+            throw new StartupException("the store did not become ready: " + e.getMessage(), e);
+        } catch (InterruptedException | IOException e) {
             store.close();
             throw e;
         }

@@ -18,6 +18,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
 import io.leme.launcher.flag.JoinOptions;
+import io.leme.launcher.flag.MoveOptions;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.ClusterRoutes;
@@ -25,6 +26,7 @@ import io.leme.launcher.machine.Join;
 import io.leme.launcher.machine.MachineCheck;
 import io.leme.launcher.machine.MachineContext;
 import io.leme.launcher.machine.MachineFiles;
+import io.leme.launcher.machine.Move;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.config.SimulationSettings;
@@ -82,6 +84,7 @@ public final class UpCommand implements CommandRunner.Command {
         addClusterFlags(line);
         UpSettings settings = UpSettings.of(line);
         settings.notices().forEach(LoggerFactory.getLogger(UpCommand.class)::warn);
+        beginMove(new MoveOptions(line), settings);
         start(settings, SystemdNotifier.ofProcess());
         if (settings.exitsWithInput()) {
             StandardInput.exitAtItsEnd();
@@ -106,7 +109,20 @@ public final class UpCommand implements CommandRunner.Command {
             }
         }
         if (!UpDataDirectory.isUnused(line)) {
+            new Move(data).chooseAddress(new MoveOptions(line));
             files.flags().ifPresent(flags -> flags.addTo(line));
+        }
+    }
+
+    private static void beginMove(MoveOptions options, UpSettings settings) throws IOException {
+        if (!options.isMoved()) {
+            return;
+        }
+        List<String> peers = options.peerUrls(settings);
+        if (!settings.inMemory() && Files.exists(settings.data().cluster())) {
+            try (var _ = DirectoryLock.acquire(settings.data().lock())) {
+                new Move(settings.data()).begin(settings, peers);
+            }
         }
     }
 
@@ -124,6 +140,8 @@ public final class UpCommand implements CommandRunner.Command {
             FirstStart first = closer.add(FirstStart.in(settings.data(), !peers.isEmpty()));
             var generated = new UpKeys(settings, settings.inMemory());
             UpCertificates keys = generated.certificates();
+            // Before the store, which finds no quorum with certificates of the wrong year.
+            closer.add(KeyRenewal.start(generated::renew));
             UpStore store = UpStore.start(settings, keys, peers, progress, closer);
             if (peers.isEmpty()) {
                 UpWorkers.requireObjects(settings.data(), store);
@@ -146,7 +164,7 @@ public final class UpCommand implements CommandRunner.Command {
                             new SecureRandom());
             gateway.add(afterGateway.add(new ClusterRoutes(machine)).routes());
             var endpoints = new UpEndpoints(String.join(",", store.urls()), url(settings, port));
-            closer.add(KeyRenewal.start(generated::renew));
+
             owner.accept(closer);
             Optional<JoinCredentials> join = Optional.empty();
             if (settings.follows()) {

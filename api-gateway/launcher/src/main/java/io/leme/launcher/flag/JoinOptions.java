@@ -66,9 +66,10 @@ public record JoinOptions(CommandLine line) {
             return line.optional("--token");
         }
         var _ = FlagChecks.file(line, "--token-file");
-        // A token is ASCII. This drops white space, byte order marks and the zeros of UTF-16.
+        // A token is ASCII. This drops comments, spaces, byte order marks and the zeros of UTF-16.
         return Optional.of(
-                Files.readString(file.get(), StandardCharsets.ISO_8859_1).replaceAll("[^!-~]", ""));
+                Files.readString(file.get(), StandardCharsets.ISO_8859_1)
+                        .replaceAll("#[^\\r\\n]*|[^!-~]", ""));
     }
 
     public Optional<String> name() {

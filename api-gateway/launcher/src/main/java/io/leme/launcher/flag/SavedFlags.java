@@ -42,6 +42,8 @@ public record SavedFlags(
                     "--token-file",
                     "--members",
                     "--force-new-cluster",
+                    "--moved",
+                    "--moved-peers",
                     "--read-only",
                     "--exit-on-stdin-close");
 

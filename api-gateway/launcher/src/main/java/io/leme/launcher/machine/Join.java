@@ -28,6 +28,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Makes a data directory that of a new member: gets the cluster's settings and keys for a token.
 /// It changes nothing before all checks have passed, and can be repeated after a crash.
@@ -38,6 +40,8 @@ public record Join(
         MachineFiles files,
         InstantSource clock,
         Consumer<JoinOptions.Place> portCheck) {
+    private static final Logger LOG = LoggerFactory.getLogger(Join.class);
+
     /// Leaves room for a number.
     private static final int MAX_DEFAULT_NAME_CHARS = 60;
 
@@ -45,11 +49,11 @@ public record Join(
     ///
     /// @throws StartupException if the machine can't join
     public void run(URI gateway) throws IOException, InterruptedException {
-        Optional<String> text = options.token();
-        Optional<MachineFiles.Saved> saved = files.saved().filter(_ -> !files.isJoining());
-        if (saved.isPresent() && text.isEmpty()) {
+        if (isMember()) {
+            LOG.info("--join has no effect, because {} belongs to a cluster", files.data().root());
             return;
         }
+        Optional<String> text = options.token();
         if (text.isEmpty()) {
             throw new UsageException("--join needs --token, or a --token-file that exists");
         }
@@ -58,10 +62,15 @@ public record Join(
                         .orElseThrow(() ->
                                 new UsageException(
                                         "the token is not one that 'leme member invite' prints"));
-        if (saved.filter(each -> each.token().equals(token.digest())).isEmpty()) {
-            requireUnusedDirectory(token);
-            join(JoinClient.connect(gateway, token, clock));
-        }
+        requireUnusedDirectory(token);
+        join(JoinClient.connect(gateway, token, clock));
+    }
+
+    /// The survivor of a forced cluster has no peers, and may have lost `machine.json`.
+    private boolean isMember() throws IOException {
+        return !files.isJoining()
+                && (files.saved().filter(each -> !each.peers().isEmpty()).isPresent()
+                        || (Files.exists(files.data().store()) && files.key().isPresent()));
     }
 
     private void requireUnusedDirectory(JoinToken token) throws IOException {
@@ -83,7 +92,7 @@ public record Join(
                                 .map(each -> "the data of member " + each.name())
                                 .orElse("other data");
                 throw new StartupException(
-                        "%s holds %s; a new member needs an empty --data-dir"
+                        "%s holds %s; leave out --join to start with it, or name another --data-dir for a new member"
                                 .formatted(data.root(), content));
             }
         }

@@ -127,8 +127,7 @@ final class LocalMachine implements AutoCloseable {
                                     ClusterRecord.class,
                                     RECORD.toUtf8());
             // After the record, so that every machine that had started by then is listed.
-            List<String> urls = peerUrls();
-            ClusterRecord next = change.apply(withSelf(old, urls));
+            ClusterRecord next = change.apply(withSelf(old, members()));
             if (next.equals(old) || swap(stored.map(KeyValue::modRevision).orElse(0L), next)) {
                 known = next;
                 return next;
@@ -144,10 +143,21 @@ final class LocalMachine implements AutoCloseable {
                 .succeeded();
     }
 
-    private ClusterRecord withSelf(ClusterRecord record, List<String> memberUrls) {
+    /// The entry of a machine that is moving has the name of its member, but not its URL. It stays,
+    /// because it may hold keys.
+    private ClusterRecord withSelf(ClusterRecord record, List<Member> members) {
+        List<String> names = members.stream().map(Member::name).toList();
+        List<String> others =
+                members.stream()
+                        .flatMap(each -> each.peerUrls().stream())
+                        .filter(url -> !url.equals(context.peerUrl()))
+                        .toList();
         String name = context.settings().machine().name();
-        return record.without(each -> each.hasStarted() && !memberUrls.contains(each.peerUrl()))
-                .without(each -> isSelf(each) || each.peerUrl().equals(context.peerUrl()))
+        return record.without(each ->
+                        each.hasStarted()
+                                && !others.contains(each.peerUrl())
+                                && !names.contains(each.name()))
+                .without(each -> isSelf(each) || each.name().equals(name))
                 .with(
                         new Machine(
                                 name,
@@ -199,7 +209,8 @@ final class LocalMachine implements AutoCloseable {
         List<String> peers =
                 memberUrls.stream().filter(url -> !url.equals(context.peerUrl())).toList();
         Optional<MachineFiles.Saved> old = files.saved();
-        if (context.whySingle().isPresent() || (old.isEmpty() && peers.isEmpty())) {
+        if (context.whySingle().isPresent()
+                || (old.isEmpty() && peers.isEmpty() && !machine.forced())) {
             return;
         }
         String token = old.map(MachineFiles.Saved::token).orElse("");

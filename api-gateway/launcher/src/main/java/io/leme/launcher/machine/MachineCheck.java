@@ -12,6 +12,9 @@ import java.util.Optional;
 
 /// Refuses a start that would set a machine apart from its cluster.
 public final class MachineCheck {
+    private static final String NO_COPY =
+            "A copied disk is no new member: that needs 'leme member invite' and another --data-dir";
+
     private MachineCheck() {}
 
     /// The caller holds the lock of the data directory.
@@ -58,9 +61,8 @@ public final class MachineCheck {
         // Without its store, a member has forgotten its votes and its acknowledged writes.
         if (files.hasServed() && !hasStore) {
             throw new StartupException(
-                    ("%s is lost: run 'leme member remove %s' on another machine, and join with an"
-                                    + " empty --data-dir. Without a quorum, see"
-                                    + " 'leme status' there")
+                    ("%s is lost: put it back if you can. Otherwise run 'leme status' on another"
+                                    + " machine. If that shows a quorum, run 'leme member remove %s' there, and join with another --data-dir")
                             .formatted(data.store(), saved.get().name()));
         }
         return saved.get().peers();
@@ -83,24 +85,27 @@ public final class MachineCheck {
     private static void requireSameMember(UpSettings settings, MachineFiles.Saved saved) {
         String url = settings.advertisedUrl(settings.peerPort());
         String problem;
-        if (!url.equals(saved.peerUrl()) || !settings.machine().name().equals(saved.name())) {
-            problem = "not to %s at %s".formatted(settings.machine().name(), url);
+        if (!settings.machine().name().equals(saved.name())) {
+            problem = "not to " + settings.machine().name() + ". " + NO_COPY;
+        } else if (!url.equals(saved.peerUrl())) {
+            problem =
+                    "not at "
+                            + url
+                            + ". If this machine has a new address, add --moved. "
+                            + NO_COPY;
         } else if (!saved.behindNat() && !PeerPorts.isLocal(url)) {
-            problem = "which is not an address of this machine";
+            problem =
+                    "which is not an address of this machine. If it has a new one, give that as"
+                            + " --bind-address, with --moved. "
+                            + NO_COPY;
         } else if (PeerPorts.speaksTls(url)) {
-            problem = "which is running already";
+            problem = "which is running already. " + NO_COPY;
         } else {
             return;
         }
         throw new StartupException(
-                "%s belongs to member %s at %s, %s. "
-                                .formatted(
-                                        settings.data().root(),
-                                        saved.name(),
-                                        saved.peerUrl(),
-                                        problem)
-                        + "A copied or moved disk is no new member: run 'leme member invite',"
-                        + " and join with an empty --data-dir");
+                "%s belongs to member %s at %s, %s"
+                        .formatted(settings.data().root(), saved.name(), saved.peerUrl(), problem));
     }
 
     /// A single machine generates the keys that it lacks. Here they would differ from the others'.

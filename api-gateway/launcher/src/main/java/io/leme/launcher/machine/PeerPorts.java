@@ -3,6 +3,7 @@ package io.leme.launcher.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.pki.PemFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -12,9 +13,15 @@ import java.net.Proxy;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +80,25 @@ final class PeerPorts {
 
     /// Unlike [#isOpen], this is false for a forwarded port with no server behind it.
     static boolean speaksTls(String url) {
+        return shows(url, _ -> true);
+    }
+
+    /// Whether the server at the URL has a certificate from one of the CAs in the file.
+    static boolean isMember(String url, Path authorities) {
+        List<X509Certificate> trusted = PemFiles.certificates(authorities);
+        return shows(url, shown -> trusted.stream().anyMatch(each -> isSignedBy(shown, each)));
+    }
+
+    private static boolean isSignedBy(Certificate certificate, X509Certificate authority) {
+        try {
+            certificate.verify(authority.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException _) {
+            return false;
+        }
+    }
+
+    private static boolean shows(String url, Predicate<Certificate> test) {
         return check(
                 url,
                 socket -> {
@@ -80,7 +106,7 @@ final class PeerPorts {
                     try (var tls =
                             (SSLSocket) factory.createSocket(socket, "", socket.getPort(), true)) {
                         tls.startHandshake();
-                        return true;
+                        return Stream.of(tls.getSession().getPeerCertificates()).anyMatch(test);
                     }
                 });
     }

@@ -165,7 +165,7 @@ class SeveralMachinesTest {
         Files.delete(forced);
         assertThatThrownBy(() -> clone.start(clone.ports())).hasMessageContaining("no new member");
         assertThatThrownBy(() -> clone.join(original.invite()))
-                .hasMessageContaining("data of member");
+                .hasMessageContaining("no new member");
 
         Path saved = copy.resolve("machine.json");
         Files.writeString(saved, Files.readString(saved).replace("localhost", "192.0.2.77"));
