@@ -12,12 +12,16 @@ public final class TerminalMain {
 
     public static void main(String[] arguments) {
         LocalZone.install();
+        silenceLogs();
+        String program = System.getProperty("leme.program", "leme");
+        System.exit(TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess()));
+    }
+
+    static void silenceLogs() {
         // These commands log nothing, and setting up Logback would delay their start.
         System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
         System.setProperty("slf4j.internal.verbosity", "WARN");
         // gRPC and Netty would warn of each failed connection. This configuration adds no handler.
         System.setProperty("java.util.logging.config.class", Object.class.getName());
-        String program = System.getProperty("leme.program", "leme");
-        System.exit(TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess()));
     }
 }

@@ -5,6 +5,7 @@ import io.leme.common.cli.CommandTree;
 import io.leme.common.cli.CommandTree.Task;
 import io.leme.common.cli.StoreCommands;
 import io.leme.launcher.command.AdminCommands;
+import io.leme.launcher.command.BackupCommands;
 import io.leme.launcher.command.ClientCommands;
 import io.leme.launcher.command.GatewayCommands;
 import java.util.List;
@@ -56,8 +57,12 @@ public final class HelpMain {
                                             GatewayCommands.GATEWAY)),
                             INSPECTING,
                             new Task(
-                                    "Back up, migrate and measure",
+                                    "Back up and restore",
                                     false,
+                                    List.of(BackupCommands.BACKUP, BackupCommands.RESTORE)),
+                            new Task(
+                                    "Snapshots, migration and benchmarks",
+                                    true,
                                     List.of(
                                             StoreCommands.SNAPSHOT,
                                             StoreCommands.IMPORT,

@@ -142,7 +142,10 @@ public final class UpCommand implements CommandRunner.Command {
             UpCertificates keys = generated.certificates();
             // Before the store, which finds no quorum with certificates of the wrong year.
             closer.add(KeyRenewal.start(generated::renew));
+            var guard = new SplitGuard(settings);
             UpStore store = UpStore.start(settings, keys, peers, progress, closer);
+            guard.watch(
+                    store, closer, reason -> Thread.ofPlatform().start(() -> stop(reason, closer)));
             if (peers.isEmpty()) {
                 UpWorkers.requireObjects(settings.data(), store);
             }
@@ -174,6 +177,7 @@ public final class UpCommand implements CommandRunner.Command {
             } else {
                 serve(gateway, settings, progress);
             }
+            ArchivedManifest.publish(settings, store, closer);
             writeCurlConfig(settings, keys);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
@@ -194,11 +198,13 @@ public final class UpCommand implements CommandRunner.Command {
         var _ =
                 member.removed()
                         .thenRunAsync(
-                                () -> {
-                                    progressTo.println("leme up: " + EmbeddedStore.REMOVED);
-                                    stop.accept(closer);
-                                },
+                                () -> stop(EmbeddedStore.REMOVED, closer),
                                 Thread.ofPlatform()::start);
+    }
+
+    private void stop(String reason, Closer closer) {
+        progressTo.println("leme up: " + reason);
+        stop.accept(closer);
     }
 
     private static void writeCurlConfig(UpSettings settings, UpCertificates keys)
@@ -213,6 +219,7 @@ public final class UpCommand implements CommandRunner.Command {
     private static List<String> claim(UpSettings settings, Closer closer) throws IOException {
         AtomicFiles.createFolder(settings.data().root());
         closer.add(DirectoryLock.acquire(settings.data().lock()));
+        UpRestoreCommand.requireFinished(settings.data());
         List<String> peers =
                 MachineCheck.run(settings, EmbeddedStore.existsIn(settings.data().store()));
         if (peers.isEmpty()) {

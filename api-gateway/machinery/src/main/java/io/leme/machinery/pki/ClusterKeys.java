@@ -7,10 +7,12 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// The signing keys that all machines of a cluster share: three CAs and the key of service account
@@ -42,13 +44,24 @@ public record ClusterKeys(long generation, Map<String, String> files) {
     }
 
     public ClusterKeys {
-        files = Map.copyOf(files);
+        files = Collections.unmodifiableMap(new TreeMap<>(Map.copyOf(files)));
     }
 
     /// @throws PkiException if a key or its certificate is missing or damaged
     public static ClusterKeys read(Path folder) throws IOException {
+        return read(folder, PAIRS);
+    }
+
+    /// The same for a machine that may not have needed the signer's CA yet.
+    public static ClusterKeys readExisting(Path folder) throws IOException {
+        boolean signs = Files.exists(folder.resolve("signer"));
+        return read(
+                folder, PAIRS.stream().filter(pair -> signs || !pair.equals("signer/ca")).toList());
+    }
+
+    private static ClusterKeys read(Path folder, List<String> pairs) throws IOException {
         Map<String, String> files = new HashMap<>();
-        for (String pair : PAIRS) {
+        for (String pair : pairs) {
             var _ =
                     new IdentityFiles(
                                     folder.resolve(pair + CERTIFICATES), folder.resolve(pair + KEY))

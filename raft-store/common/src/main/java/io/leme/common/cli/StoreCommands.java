@@ -255,6 +255,8 @@ public final class StoreCommands {
                     --bump-revision N = 0  Add N to the revision, so that none is reused. An
                         --up-data-dir that has keys is bumped and marked compacted by default.
                     --mark-compacted  Mark the history compacted, so that watchers start over.
+                    --rehearsal  With --up-data-dir: make a copy that serves only on loopback,
+                        beside the running cluster.
                     """
                             + BACKUP
                             + NEW_MEMBER

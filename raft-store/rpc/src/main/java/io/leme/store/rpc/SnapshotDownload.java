@@ -15,12 +15,15 @@ import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
 /// The client side of a snapshot: requests it from one member and writes it to a file.
 public final class SnapshotDownload {
+
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(8);
 
     private final Member member;
 
@@ -54,19 +57,39 @@ public final class SnapshotDownload {
     ///
     /// @throws IOException when the member refuses or the file cannot be written
     public void to(Path file) throws IOException {
-        try (var connection = new MemberConnection(member)) {
-            download(connection, file);
+        try (FileChannel target =
+                FileChannel.open(
+                        file,
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.TRUNCATE_EXISTING,
+                        StandardOpenOption.WRITE)) {
+            to(Channels.newOutputStream(target));
+            target.force(true);
         }
     }
 
-    private void download(MemberConnection connection, Path file) throws IOException {
-        try (FileChannel target =
-                        FileChannel.open(
-                                file,
-                                StandardOpenOption.CREATE,
-                                StandardOpenOption.TRUNCATE_EXISTING,
-                                StandardOpenOption.WRITE);
-                OutputStream stream = Channels.newOutputStream(target)) {
+    /// The same into a stream, which stays open.
+    public void to(OutputStream stream) throws IOException {
+        try (var connection = new MemberConnection(member)) {
+            download(connection, stream);
+        }
+    }
+
+    /// Whether a member runs there and takes the credentials. It need not have a leader.
+    public boolean isAnswered() {
+        try (var connection = new MemberConnection(member)) {
+            var _ =
+                    MaintenanceGrpc.newBlockingStub(connection.channel())
+                            .withDeadlineAfter(PROBE_TIMEOUT)
+                            .status(StatusRequest.getDefaultInstance());
+            return true;
+        } catch (StatusRuntimeException | IOException _) {
+            return false;
+        }
+    }
+
+    private void download(MemberConnection connection, OutputStream stream) throws IOException {
+        try {
             SnapshotFormatHeader.askForArchive(connection.logIn());
             // The download has no deadline, and would wait for a hung member forever.
             var _ =
@@ -79,7 +102,6 @@ public final class SnapshotDownload {
             while (pieces.hasNext()) {
                 pieces.next().getBlob().writeTo(stream);
             }
-            target.force(true);
         } catch (StatusRuntimeException refused) {
             throw connection.failure(refused);
         }

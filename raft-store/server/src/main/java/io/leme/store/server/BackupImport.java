@@ -39,16 +39,19 @@ public final class BackupImport {
     /// @param settings of the member, whose data directory must be missing or empty
     /// @throws IOException if the file is no complete backup
     public static void run(StoreSettings settings, Path file) throws IOException {
-        var snapshot = new SnapshotFile(file);
-        boolean hasChecksum = Files.size(file) % PAGE_BYTES != 0;
-        DataDirectoryBuilder.Source content =
-                snapshot.isDatabase()
-                        ? new EtcdSnapshot(snapshot, hasChecksum, RocksBackend::open)
-                        : snapshot::unpack;
-        build(settings, content);
+        build(settings, content(file));
     }
 
-    /// The same for a moment of an archive.
+    /// The state in a snapshot of either format, or in a database.
+    public static DataDirectoryBuilder.Source content(Path file) throws IOException {
+        var snapshot = new SnapshotFile(file);
+        boolean hasChecksum = Files.size(file) % PAGE_BYTES != 0;
+        return snapshot.isDatabase()
+                ? new EtcdSnapshot(snapshot, hasChecksum, RocksBackend::open)
+                : snapshot::unpack;
+    }
+
+    /// As [#run], for a moment of an archive.
     ///
     /// @param time empty for the end of the archive
     /// @throws IOException if the archive can't be read, or does not hold the moment
@@ -59,17 +62,24 @@ public final class BackupImport {
             Optional<Path> keyFile,
             Optional<String> timeline)
             throws IOException {
+        try (ArchiveReader archive = open(url, keyFile, timeline)) {
+            build(settings, moment(archive, time));
+        }
+    }
+
+    /// The state of an archive at a time, or at its end.
+    public static DataDirectoryBuilder.Source moment(
+            ArchiveReader archive, Optional<Instant> time) {
         RestorePoint point =
                 time.isPresent()
                         ? new RestorePoint.AtTime(time.get().toEpochMilli())
                         : new RestorePoint.End();
         var log = new RestoreLog(ZoneId.systemDefault(), System.err::println, Ticker.SYSTEM);
-        try (ArchiveReader archive = open(url, keyFile, timeline)) {
-            build(settings, new PointInTimeRestore(archive, point, RocksBackend::open, log));
-        }
+        return new PointInTimeRestore(archive, point, RocksBackend::open, log);
     }
 
-    private static ArchiveReader open(String url, Optional<Path> keyFile, Optional<String> timeline)
+    /// Opens the archive that a command line names.
+    public static ArchiveReader open(String url, Optional<Path> keyFile, Optional<String> timeline)
             throws IOException {
         try {
             return ArchiveReader.open(url, keyFile, timeline);

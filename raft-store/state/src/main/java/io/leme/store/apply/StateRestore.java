@@ -11,6 +11,7 @@ import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.SplitBatch;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import java.util.List;
 
 /// Turns a state from a snapshot or from another store into the initial state of a new cluster.
 ///
@@ -38,6 +39,13 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
 
     public StateRestore(long revisionBump, boolean markCompacted) {
         this(revisionBump, markCompacted, 0);
+    }
+
+    /// The client URLs of the members that [#run] removes.
+    public static List<String> clientUrls(Backend backend) {
+        return MemberTable.read(backend).members().stream()
+                .flatMap(member -> member.clientUrls().stream())
+                .toList();
     }
 
     /// Changes the state and makes it durable. Users, leases, keys and alarms are kept; members are

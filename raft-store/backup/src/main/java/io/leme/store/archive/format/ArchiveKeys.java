@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -45,11 +46,12 @@ public final class ArchiveKeys implements PieceCipher {
     /// @throws IOException when the file can't be read or is malformed. The message names the file
     ///   and the line, and quotes nothing of it.
     public static ArchiveKeys read(Path file) throws IOException {
-        List<String> lines = text(file).lines().map(String::strip).toList();
+        List<String> lines =
+                text(file).lines().map(line -> line.replaceFirst("#.*", "").strip()).toList();
         SequencedMap<String, StreamingAead> keys = new LinkedHashMap<>();
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
-            if (!line.isEmpty() && !line.startsWith("#")) {
+            if (!line.isEmpty()) {
                 byte[] key = decode(line, file + ", line " + (i + 1));
                 keys.put(idOf(key), primitive(key));
             }
@@ -58,6 +60,13 @@ public final class ArchiveKeys implements PieceCipher {
             throw new IOException(file + " has no key");
         }
         return new ArchiveKeys(file, keys);
+    }
+
+    /// The text of a file with a new key.
+    public static String generate(SecureRandom random) {
+        byte[] key = new byte[KEY_BYTES];
+        random.nextBytes(key);
+        return Base64.getEncoder().encodeToString(key) + "\n";
     }
 
     private static String text(Path file) throws IOException {
@@ -69,7 +78,7 @@ public final class ArchiveKeys implements PieceCipher {
             if (bytes.length > MAX_FILE_BYTES) {
                 throw new IOException(file + " is too large for a file of keys");
             }
-            return new String(bytes, StandardCharsets.US_ASCII);
+            return new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
         }
     }
 

@@ -9,6 +9,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Objects;
@@ -58,6 +59,14 @@ final class PieceCodec {
 
     PieceCodec(PieceCipher cipher) {
         this.cipher = cipher;
+    }
+
+    /// Whether a stream begins as a piece does, or ends too early to tell. Consumes nothing.
+    static boolean begins(BufferedInputStream source) throws IOException {
+        source.mark(Long.BYTES);
+        byte[] start = source.readNBytes(Long.BYTES);
+        source.reset();
+        return start.length < Long.BYTES || ByteBuffer.wrap(start).getLong() == MAGIC;
     }
 
     /// Returns the size of the piece.
@@ -169,7 +178,7 @@ final class PieceCodec {
 
     /// Reads all but the last 32 bytes of a stream, which are the SHA-256 of the others. Closing it
     /// leaves the source open.
-    private static final class ChecksummedInput extends InputStream {
+    static final class ChecksummedInput extends InputStream {
         private static final int DIGEST_BYTES = 32;
 
         private final InputStream source;

@@ -6,6 +6,7 @@ import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.server.RatisSettingsFactory;
+import io.leme.store.server.UpRestore;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,19 +53,9 @@ final class DataDirectoryOptions {
             if (!List.of("--name=default").containsAll(flags)) {
                 line.problem("--up-data-dir takes the place of --name, --data-dir and --initial-*");
             }
-            flags.addAll(flagsOfUp(Path.of(line.text("--up-data-dir"))));
+            flags.addAll(UpRestore.memberFlags(Path.of(line.text("--up-data-dir"))));
         }
         flags.add("--max-storage-format=" + line.text("--max-storage-format"));
         return ((Request.Start) StoreSettings.parse(flags, Map.of())).settings();
-    }
-
-    /// As `leme up` starts its store with its default address.
-    private static List<String> flagsOfUp(Path directory) {
-        return List.of(
-                "--name=leme",
-                "--data-dir=" + directory.resolve("store"),
-                "--initial-cluster=leme=https://localhost:2380",
-                "--initial-cluster-token=leme-up",
-                "--initial-advertise-peer-urls=https://localhost:2380");
     }
 }

@@ -10,20 +10,17 @@ import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.WorkDirectory;
+import io.leme.store.server.UpRestore;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
 
 /// `leme snapshot restore`.
 final class RestoreCommand {
-    private static final long DEFAULT_BUMP = 1_000_000_000;
-
-    /// More than a cluster writes on average.
-    private static final long REVISIONS_PER_MILLI = 100;
-
     private final CommandLine line;
     private final BackupOptions backup;
     private final ClientOptions client;
@@ -65,6 +62,7 @@ final class RestoreCommand {
         line.need("--archive-url", "--at", "--at-revision");
         line.exclude("--archive-url", "--skip-hash-check");
         line.exclude("--at", "--at-revision");
+        line.need("--up-data-dir", "--rehearsal");
         // Unlike etcdctl, this has no default endpoint, because it overwrites keys.
         if (line.isGiven("--prefix") && !client.namesEndpoints()) {
             line.problem("--prefix needs --endpoints or ETCDCTL_ENDPOINTS");
@@ -100,14 +98,22 @@ final class RestoreCommand {
                 return new PrefixOptions(line, client).restore(source, work.path()) ? 0 : 1;
             }
         }
-        var hash = DataDirectoryOptions.builder(line).build(source, revisions());
+        // This also checks the flags, and creates a directory for `leme up`.
+        DataDirectoryBuilder builder = DataDirectoryOptions.builder(line);
+        var hash =
+                line.isGiven("--up-data-dir")
+                        ? new UpRestore(
+                                        Path.of(line.text("--up-data-dir")),
+                                        line.text("--max-storage-format"),
+                                        line.isOn("--rehearsal"))
+                                .run(source, revisions(), _ -> {})
+                        : builder.build(source, revisions());
         System.out.println("restored revision " + hash.revision());
         return 0;
     }
 
     /// Clients trust a directory of `leme up` that has its keys, and resume their watches at
-    /// revisions that the backup lacks. The new revision also grows with the time of day, because a
-    /// second restore of the same backup would otherwise repeat the revisions of the first.
+    /// revisions that the backup lacks.
     private StateRestore revisions() {
         boolean trusted =
                 line.path("--up-data-dir")
@@ -123,7 +129,6 @@ final class RestoreCommand {
         System.err.println(
                 "raising the revision and dropping the history, so that kubelets and other"
                         + " watchers list again; --bump-revision=0 keeps both");
-        return new StateRestore(
-                DEFAULT_BUMP, true, System.currentTimeMillis() * REVISIONS_PER_MILLI);
+        return UpRestore.unusedRevisions();
     }
 }

@@ -135,7 +135,8 @@ public final class SnapshotCommands {
         return line.text("--output").equalsIgnoreCase("json");
     }
 
-    private static String describe(Exception failure) {
+    /// Plain words for a failure with files.
+    public static String describe(Exception failure) {
         return switch (failure) {
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
             case AccessDeniedException denied -> "no permission for " + denied.getFile();

@@ -1,0 +1,99 @@
+package io.leme.launcher.cli;
+
+import io.leme.client.LemeClient;
+import io.leme.client.config.Endpoint;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.StoreException;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.maintenance.MemberStatus;
+import io.leme.common.lifecycle.Closer;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.BackupManifest;
+import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.store.archive.format.ArchiveKeys;
+import io.leme.store.archive.format.BackupFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+
+/// Keeps this machine's [BackupManifest] in the store, encrypted with the key of the archive, so
+/// that each moment of the archive has its keys and settings. Only the leader's machine writes it,
+/// because machines differ while they are restarted in turn.
+final class ArchivedManifest {
+    static final String KEY = "leme/cluster/manifest";
+
+    private static final String KEY_FLAG = "--archive-key-file";
+    private static final Duration ROUND = Duration.ofMillis(500);
+
+    private final UpDataDirectory data;
+    private final BackupFile backup;
+    private final LemeClient client;
+    private byte[] written = {};
+    private long writtenInTerm;
+
+    private ArchivedManifest(UpDataDirectory data, BackupFile backup, LemeClient client) {
+        this.data = data;
+        this.backup = backup;
+        this.client = client;
+    }
+
+    /// Makes keys and settings available to `leme backup`, and to an encrypted archive.
+    static void publish(UpSettings settings, UpStore store, Closer closer) throws IOException {
+        if (settings.inMemory()) {
+            return;
+        }
+        BackupManifest.announce(settings);
+        SavedFlags flags = settings.machine().flags();
+        String keyFile = flags.files().get(KEY_FLAG);
+        if (keyFile == null
+                || !flags.shared().containsKey("--archive-url")
+                || !settings.api().activity().writable()
+                || Files.exists(settings.data().backupMarker())) {
+            return;
+        }
+        var keys = ArchiveKeys.read(settings.data().root().resolve(keyFile));
+        var task =
+                new ArchivedManifest(
+                        settings.data(), new BackupFile(keys), closer.add(store.connect()));
+        closer.add(PeriodicTask.start("archived-manifest", ROUND, task::round));
+    }
+
+    static IOException missing() {
+        return new IOException(
+                "at that time the archive has no keys and settings, which 'leme up "
+                        + KEY_FLAG
+                        + "' adds; with a copy of pki/, use 'leme snapshot restore --up-data-dir'");
+    }
+
+    private void round() throws IOException {
+        try {
+            // With `--members`, all members have this one machine.
+            List<Endpoint> members = client.maintenance().endpoints();
+            MemberStatus status =
+                    members.size() == 1 ? client.maintenance().status(members.getFirst()) : null;
+            if (status != null && !status.isLeader()) {
+                return;
+            }
+            long term = status == null ? 0 : status.raft().term();
+            byte[] manifest = BackupManifest.of(data).json();
+            if (term != writtenInTerm || !Arrays.equals(manifest, written)) {
+                var _ =
+                        client.kv()
+                                .put(
+                                        ByteSequence.utf8(KEY),
+                                        ByteSequence.wrap(backup.seal(manifest)));
+                written = manifest;
+                writtenInTerm = term;
+            }
+        } catch (StoreException failure) {
+            if (failure.code() == ErrorCode.INVALID_ARGUMENT) {
+                throw failure;
+            }
+            // The member and the gateway report an outage.
+        }
+    }
+}

@@ -1,0 +1,324 @@
+package io.leme.launcher.cli;
+
+import io.leme.client.LemeClient;
+import io.leme.client.config.TlsMaterial;
+import io.leme.client.error.StoreException;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.Operation;
+import io.leme.client.kv.RangeOptions;
+import io.leme.client.kv.Txn;
+import io.leme.client.maintenance.Maintenance;
+import io.leme.client.maintenance.MemberStatus;
+import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.BackupManifest;
+import io.leme.machinery.pki.AtomicFiles;
+import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.store.config.MemberDirectory;
+import io.leme.store.server.RestoreRecord;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps two clusters that share keys, but not a history, from serving side by side. A *rival* is a
+/// member of the other one that has a quorum.
+///
+/// A machine does not start beside a rival. If both run, the later history wins, because an
+/// operator has asked for it: its machines keep looking at the former addresses, and leave their
+/// own in a rival's store. A machine that finds a later rival there stops, and stays down until an
+/// operator decides. If the rival goes on, as an earlier release does, the later cluster stops.
+final class SplitGuard {
+    private static final Logger LOG = LoggerFactory.getLogger(SplitGuard.class);
+    private static final ByteSequence RECORD = ByteSequence.utf8(RestoreRecord.KEY);
+    private static final ByteSequence SUCCESSOR = ByteSequence.utf8("leme/cluster/successor");
+    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int CONNECT_MILLIS = 2000;
+    private static final int MAX_ROUNDS_BESIDE_RIVAL = 10;
+
+    private final UpSettings settings;
+    private final UpDataDirectory data;
+    private long clusterId;
+    private long memberId;
+    private RestoreRecord own = RestoreRecord.NONE;
+    private int roundsBesideRival;
+
+    private record Rival(String url, long epochMillis) {}
+
+    /// The members that a forced start leaves behind.
+    private final List<String> abandoned;
+
+    /// Refuses a start beside a rival. The store has not been started, and certificates are valid.
+    SplitGuard(UpSettings settings) throws IOException {
+        this.settings = settings;
+        this.data = settings.data();
+        List<String> known = RestoreRecord.knownUrls(data.root());
+        boolean forced =
+                settings.machine().forced()
+                        && Files.notExists(data.store().resolve("force-new-cluster.done"));
+        this.abandoned = forced ? known : List.of();
+        if (!identify()) {
+            return;
+        }
+        if (own.rehearsal()) {
+            requireIsolated();
+            return;
+        }
+        Path marker = superseded();
+        if (Files.exists(marker) && Files.readString(marker).startsWith(idLine())) {
+            throw new StartupException(Files.readString(marker).substring(idLine().length()));
+        }
+        Optional<Rival> rival =
+                rivalAmong(Stream.concat(known.stream(), own.formerUrls().stream()));
+        if (rival.isPresent()) {
+            throw new StartupException(yieldTo(rival.get()));
+        }
+    }
+
+    /// Returns whether the directory has a member.
+    private boolean identify() throws IOException {
+        Optional<MemberDirectory.Owner> owner = MemberDirectory.owner(data.store());
+        if (owner.isPresent()) {
+            clusterId = owner.get().clusterId();
+            memberId = owner.get().memberId();
+            own = RestoreRecord.in(data.root(), clusterId);
+        }
+        return owner.isPresent();
+    }
+
+    private void requireIsolated() throws IOException {
+        if (!InetAddress.getByName(settings.gateway().host()).isLoopbackAddress()
+                || settings.machine().flags().shared().containsKey("--archive-url")) {
+            throw new StartupException(
+                    data.root()
+                            + " is the rehearsal of a restore, and has the keys of another cluster:"
+                            + " give it a loopback --bind-address and no --archive-url, or restore"
+                            + " again without --rehearsal");
+        }
+    }
+
+    /// Goes on looking for rivals. Has to be called before the gateway serves.
+    ///
+    /// @param stop ends the process with this reason
+    void watch(UpStore store, Closer closer, Consumer<String> stop) throws IOException {
+        if (!settings.api().activity().writable()
+                || !identify()
+                || (settings.machine().address().isEmpty() && own.equals(RestoreRecord.NONE))) {
+            return;
+        }
+        LemeClient client = closer.add(store.connect());
+        if (abandoned.size() > 1) {
+            own =
+                    record(client, /* serializable= */ true)
+                            .next(clusterId, false, data.root(), abandoned);
+            own.saveIn(data.root());
+        }
+        shareRecord(client);
+        if (own.rehearsal()) {
+            return;
+        }
+        Optional<Rival> successor = successor(client);
+        if (successor.isPresent()) {
+            throw new StartupException(yieldTo(successor.get()));
+        }
+        closer.add(PeriodicTask.start("split-guard", ROUND, () -> round(client).ifPresent(stop)));
+    }
+
+    /// The first start of a new history puts its record into the store, and later machines copy it.
+    private void shareRecord(LemeClient client) throws IOException {
+
+        RestoreRecord stored = record(client, /* serializable= */ true);
+        if (own.epochMillis() > stored.epochMillis()) {
+            try {
+                if (stored.clusterId() != clusterId && abandoned.isEmpty()) {
+                    BackupManifest.endInvitations(client);
+                }
+                var _ =
+                        client.kv()
+                                .txn(
+                                        Txn.of(
+                                                Operation.put(
+                                                        RECORD, ByteSequence.utf8(own.text())),
+                                                Operation.delete(SUCCESSOR)));
+            } catch (StoreException refused) {
+                // As under an alarm, which only a running member can clear.
+                LOG.debug("The next round has to record the restore", refused);
+            }
+        } else if (stored.clusterId() == clusterId && !stored.equals(own)) {
+            own = stored;
+            own.saveIn(data.root());
+        }
+    }
+
+    /// Returns the reason to stop.
+    private Optional<String> round(LemeClient client) throws IOException {
+        try {
+            shareRecord(client);
+            Optional<Rival> successor = successor(client);
+            if (successor.isPresent()) {
+                return Optional.of(yieldTo(successor.get()));
+            }
+            List<String> members =
+                    client.maintenance().members(/* linearizable= */ false).stream()
+                            .flatMap(each -> each.clientUrls().stream())
+                            .toList();
+            Optional<Rival> rival =
+                    rivalAmong(own.formerUrls().stream().filter(url -> !members.contains(url)));
+            roundsBesideRival = rival.isEmpty() ? 0 : roundsBesideRival + 1;
+            if (rival.isPresent()) {
+                if (isLater(rival.get()) || roundsBesideRival > MAX_ROUNDS_BESIDE_RIVAL) {
+                    return Optional.of(yieldTo(rival.get()));
+                }
+                LOG.warn("The former cluster serves at {}, and is told to stop", rival.get().url());
+                try (LemeClient other = connect(rival.get().url(), data, TIMEOUT)) {
+                    var _ =
+                            other.kv()
+                                    .put(
+                                            SUCCESSOR,
+                                            ByteSequence.utf8(
+                                                    settings.advertisedUrl(settings.clientPort())));
+                }
+            }
+        } catch (StoreException unavailable) {
+            LOG.debug("A check for another cluster with the same keys has failed", unavailable);
+        }
+        return Optional.empty();
+    }
+
+    /// The note in the store is only a hint: its writer has to be found serving.
+    private Optional<Rival> successor(LemeClient client) {
+        return rivalAmong(read(client, SUCCESSOR, true).stream()).filter(this::isLater);
+    }
+
+    private boolean isLater(Rival rival) {
+        return rival.epochMillis() > own.epochMillis();
+    }
+
+    /// Returns the message. Having been replaced is remembered, or this machine would take over
+    /// when its successor restarts.
+    private String yieldTo(Rival rival) {
+        String problem =
+                "the member at %s has this cluster's keys, but another history"
+                        .formatted(rival.url());
+        if (!isLater(rival)) {
+            return problem
+                    + ". To go on with the data here, stop all machines of that cluster first. To"
+                    + " go on with that cluster, see 'leme status' there";
+        }
+        String message =
+                ("%s, from a restore or a forced start at %s. To join that cluster, use an"
+                                + " invitation and a new --data-dir. To go on with the data here instead,"
+                                + " stop all its machines and delete %s")
+                        .formatted(
+                                problem, Instant.ofEpochMilli(rival.epochMillis()), superseded());
+        AtomicFiles.createFolder(data.cluster());
+        AtomicFiles.writePublic(superseded(), idLine() + message);
+        return message;
+    }
+
+    private Path superseded() {
+        return data.cluster().resolve("superseded");
+    }
+
+    /// Tells this store from one that is restored here later.
+    private String idLine() {
+        return Long.toHexString(clusterId) + "\n";
+    }
+
+    private Optional<Rival> rivalAmong(Stream<String> urls) {
+        return urls
+                .distinct()
+                .map(url ->
+                        CompletableFuture.supplyAsync(
+                                () -> rivalAt(url), Thread::startVirtualThread))
+                .toList()
+                .stream()
+                .flatMap(answer -> answer.join().stream())
+                .max(Comparator.comparingLong(Rival::epochMillis));
+    }
+
+    /// Empty also for a server with other keys, which fails the handshake.
+    private Optional<Rival> rivalAt(String url) {
+        try (var socket = new Socket(Proxy.NO_PROXY)) {
+            // Much cheaper than a client, for the addresses at which nothing runs any more.
+            URI address = URI.create(url);
+            socket.connect(
+                    new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
+        } catch (IOException | IllegalArgumentException _) {
+            return Optional.empty();
+        }
+        try (LemeClient other = connect(url, data, TIMEOUT)) {
+            Maintenance member = other.maintenance();
+            MemberStatus status = member.status(member.endpoints().getFirst());
+            if (status.raft().leaderId() == 0) {
+                return Optional.empty();
+            }
+            RestoreRecord theirs = record(other, /* serializable= */ false);
+            // A forced cluster keeps its id. A machine that has just joined lacks the record.
+            boolean isRival =
+                    status.identity().clusterId() != clusterId
+                            || theirs.epochMillis() < own.epochMillis()
+                            || (theirs.epochMillis() > own.epochMillis()
+                                    && member.members(true).stream()
+                                            .noneMatch(each -> each.id() == memberId));
+            return isRival && !theirs.rehearsal()
+                    ? Optional.of(new Rival(url, theirs.epochMillis()))
+                    : Optional.empty();
+        } catch (StoreException | IOException silent) {
+            LOG.debug("{} does not answer", url, silent);
+            return Optional.empty();
+        }
+    }
+
+    private static RestoreRecord record(LemeClient client, boolean serializable)
+            throws IOException {
+        Optional<String> text = read(client, RECORD, serializable);
+        return text.isEmpty()
+                ? RestoreRecord.NONE
+                : RestoreRecord.parse(text.get(), RestoreRecord.KEY);
+    }
+
+    private static Optional<String> read(
+            LemeClient client, ByteSequence key, boolean serializable) {
+        return client.kv()
+                .range(KeyRange.single(key), RangeOptions.standard().withSerializable(serializable))
+                .first()
+                .map(stored -> stored.value().toUtf8());
+    }
+
+    /// A client of one member, with the identity of the directory's gateway.
+    static LemeClient connect(String url, UpDataDirectory data, Duration timeout) {
+        Path pki = data.keys();
+        var trust = ClientTls.trustManager(Optional.of(pki.resolve("ca.crt")), Clock.systemUTC());
+        return LemeClient.builder()
+                .endpoints(url)
+                .requestTimeout(timeout)
+                .tls(
+                        new TlsMaterial(
+                                null,
+                                pki.resolve("gateway.crt"),
+                                pki.resolve("gateway.key"),
+                                trust))
+                .build();
+    }
+}

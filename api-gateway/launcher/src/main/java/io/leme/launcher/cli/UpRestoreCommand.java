@@ -1,0 +1,185 @@
+package io.leme.launcher.cli;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
+import io.leme.common.time.HumanTime;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.machine.BackupManifest;
+import io.leme.machinery.pki.AtomicFiles;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.PkiDirectory;
+import io.leme.store.archive.format.ArchiveKeys;
+import io.leme.store.archive.format.BackupFile;
+import io.leme.store.archive.restore.ArchiveReader;
+import io.leme.store.cli.snapshot.SnapshotCommands;
+import io.leme.store.server.BackupImport;
+import io.leme.store.server.UpRestore;
+import io.leme.store.storage.StorageException;
+import io.leme.store.storage.UnknownFormatException;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/// `leme restore`. While it writes, the directory has a marker, which keeps `leme up` away and lets
+/// the next restore begin again.
+public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command {
+    private static final String MARKER = "restoring";
+    private static final List<String> WRITTEN = List.of("store", "store.partial", "pki", "cluster");
+
+    /// @throws StartupException if a restore was interrupted
+    static void requireFinished(UpDataDirectory data) {
+        if (Files.exists(data.root().resolve(MARKER))) {
+            throw new StartupException(
+                    data.root() + " has not been restored completely; repeat 'leme restore'");
+        }
+    }
+
+    @Override
+    public void run(CommandLine line) throws IOException {
+        line.need("--archive-url", "--at", "--timeline");
+        if (line.operands().isEmpty() != line.isGiven("--archive-url")) {
+            line.problem("name either a backup FILE or --archive-url URL");
+        }
+        Path keyFile = UpBackupCommand.keyFile(line);
+        UpDataDirectory data = UpDataDirectory.of(line);
+        try {
+            var backup = new BackupFile(ArchiveKeys.read(keyFile));
+            boolean existed = Files.exists(data.root());
+            if (existed) {
+                requireEmpty(data);
+            }
+            AtomicFiles.createFolder(data.root());
+            restoreOrUndo(line, backup, data, existed);
+        } catch (IOException | StorageException | UnknownFormatException failure) {
+            throw new IOException(SnapshotCommands.describe(failure), failure);
+        }
+        out.printf(
+                "Restored %s. Start it with:%n  leme up --data-dir %s%s%n",
+                data.root(),
+                data.root(),
+                line.isOn("--rehearsal")
+                        ? " --secure-port 0 --client-port 0 --peer-port 0"
+                        : " --bind-address ADDRESS --name NAME");
+    }
+
+    private static void requireEmpty(UpDataDirectory data) throws IOException {
+        Set<String> allowed = new HashSet<>(Set.of("lock", "lost+found", MARKER));
+        if (Files.exists(data.root().resolve(MARKER))) {
+            allowed.addAll(WRITTEN);
+        }
+        try (Stream<Path> entries = Files.list(data.root())) {
+            Optional<String> other =
+                    entries.map(each -> each.getFileName().toString())
+                            .filter(name -> !allowed.contains(name) && !name.startsWith("."))
+                            .findFirst();
+            if (other.isPresent()) {
+                throw new IOException(
+                        "%s is not empty: it has %s. Name a new --data-dir, or move this one aside"
+                                .formatted(data.root(), other.get()));
+            }
+        }
+    }
+
+    private static void restoreOrUndo(
+            CommandLine line, BackupFile backup, UpDataDirectory data, boolean existed)
+            throws IOException {
+        Path marker = data.root().resolve(MARKER);
+        try (var _ = DirectoryLock.acquire(data.lock())) {
+            // Another process may have had the lock since the first check.
+            requireEmpty(data);
+            try {
+                clear(data);
+                AtomicFiles.createFolder(marker);
+                AtomicFiles.syncFolder(data.root());
+                restore(line, backup, data);
+                DurableFiles.syncTree(data.keys());
+            } catch (IOException | RuntimeException failure) {
+                clear(data);
+                Files.delete(data.lock());
+                if (!existed) {
+                    Files.delete(data.root());
+                }
+                throw failure;
+            }
+            DurableFiles.deleteTree(marker);
+            AtomicFiles.syncFolder(data.root());
+        }
+    }
+
+    private static void clear(UpDataDirectory data) {
+        WRITTEN.forEach(name -> DurableFiles.deleteTree(data.root().resolve(name)));
+        AtomicFiles.syncFolder(data.root());
+        DurableFiles.deleteTree(data.root().resolve(MARKER));
+    }
+
+    private static void restore(CommandLine line, BackupFile backup, UpDataDirectory data)
+            throws IOException {
+        boolean rehearsal = line.isOn("--rehearsal");
+        var restore = new UpRestore(data.root(), "0", rehearsal);
+        if (line.isGiven("--archive-url")) {
+            try (ArchiveReader archive =
+                    BackupImport.open(
+                            line.text("--archive-url"),
+                            line.path("--key-file"),
+                            line.optional("--timeline"))) {
+                var _ =
+                        restore.run(
+                                BackupImport.moment(archive, time(line)),
+                                UpRestore.unusedRevisions(),
+                                values ->
+                                        install(
+                                                backup.open(
+                                                        values.apply(ArchivedManifest.KEY)
+                                                                .orElseThrow(
+                                                                        ArchivedManifest::missing)),
+                                                data,
+                                                rehearsal));
+            }
+            return;
+        }
+        Path file = Path.of(line.operands().getFirst());
+        Path snapshot = data.root().resolve(MARKER).resolve("snapshot");
+        byte[] manifest;
+        try (InputStream source = Files.newInputStream(file)) {
+            manifest = backup.read(file, source, content -> Files.copy(content, snapshot));
+        }
+        var _ =
+                restore.run(
+                        BackupImport.content(snapshot),
+                        UpRestore.unusedRevisions(),
+                        _ -> install(manifest, data, rehearsal));
+    }
+
+    private static Optional<Instant> time(CommandLine line) {
+        try {
+            return line.optional("--at")
+                    .map(text -> HumanTime.parse(text, Instant.now(), ZoneId.systemDefault()));
+        } catch (IllegalArgumentException malformed) {
+            throw new UsageException("--at: " + malformed.getMessage());
+        }
+    }
+
+    private static void install(byte[] manifest, UpDataDirectory data, boolean rehearsal)
+            throws IOException {
+        BackupManifest.parse(manifest).install(data, rehearsal);
+        // With this certificate, the restore looks for members that still run.
+        var _ =
+                PkiDirectory.open(data.keys(), Clock.systemUTC(), new SecureRandom())
+                        .identity(
+                                "operator",
+                                CertificateProfile.client(UpCertificates.OPERATOR_NAME));
+    }
+}

@@ -1,0 +1,213 @@
+package io.leme.launcher.cli;
+
+import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.fixtures.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.StoreCommands;
+import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.Promised;
+import io.leme.launcher.command.BackupCommands;
+import io.leme.launcher.process.SharedKeys;
+import io.leme.store.archive.format.ArchiveKeys;
+import io.leme.store.cli.snapshot.SnapshotCommands;
+import io.leme.store.rpc.SnapshotDownload;
+import io.leme.store.server.UpRestore;
+import io.leme.store.storage.files.DurableFiles;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("cluster")
+class BackupAndRestoreTest {
+    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
+    private static final PrintStream QUIET = new PrintStream(OutputStream.nullOutputStream());
+
+    @AutoClose private final Closer closer = new Closer();
+    @TempDir Path folder;
+
+    private TestMachine machine(String name) {
+        return closer.add(new TestMachine(folder.resolve(name)));
+    }
+
+    private static void write(TestMachine machine, String name) throws Exception {
+        machine.send("POST", SECRETS, "{\"metadata\":{\"name\":\"" + name + "\"}}");
+    }
+
+    private Path key() {
+        return folder.resolve("key");
+    }
+
+    private Path backUp(TestMachine machine, String... flags) throws Exception {
+        Path file = folder.resolve("backup");
+        var variables = Map.of("KUBECONFIG", machine.data.resolve("kubeconfig").toString());
+        new UpBackupCommand(QUIET, QUIET, variables).run(line(BackupCommands.BACKUP, file, flags));
+        return file;
+    }
+
+    private void restore(Object source, TestMachine machine, String... flags) throws Exception {
+        String[] all =
+                Stream.concat(Stream.of("--data-dir=" + machine.data), Stream.of(flags))
+                        .toArray(String[]::new);
+        new UpRestoreCommand(QUIET).run(line(BackupCommands.RESTORE, source, all));
+    }
+
+    private CommandLine line(CommandSpec command, Object file, String... flags) {
+        return CommandLine.parse(
+                command,
+                Stream.concat(Stream.of(file.toString(), "--key-file=" + key()), Stream.of(flags))
+                        .toList());
+    }
+
+    private static TestMachine start(TestMachine machine, String... flags) throws Exception {
+        return machine.start("--bind-address=127.0.0.1 " + machine.ports(), flags);
+    }
+
+    private static String stored(TestMachine machine, String key) {
+        try (LemeClient client = machine.store("admin")) {
+            return client.kv().get(ByteSequence.utf8(key)).first().orElseThrow().value().toUtf8();
+        }
+    }
+
+    @Test
+    void aLostClusterIsRestoredFromTheFileAloneAndItsReturningMachineYields() throws Exception {
+        Path tokens = Files.writeString(folder.resolve("tokens.csv"), "secret,bob,1\n");
+        TestMachine a =
+                machine("a").found("--name=a", "--encrypt-secrets", "--token-auth-file=" + tokens);
+        TestMachine b = machine("b").join(a.invite(), "--name=b");
+        String unused = a.invite();
+        write(a, "saved");
+        assertThatThrownBy(() -> backUp(b)).hasMessageContaining("--create-key");
+        Path file = backUp(b, "--create-key");
+        assertThat(stored(a, "leme/cluster/backup")).matches("\\{\"epochMillis\":\\d{13}}");
+        write(a, "lost");
+
+        TestMachine restored = machine("restored");
+        assertThatThrownBy(() -> restore(file, restored)).hasMessageContaining("is running");
+        assertThat(restored.data).doesNotExist();
+        b.close();
+        a.close();
+        assertThatThrownBy(() -> restore(file, a)).hasMessageContaining("is not empty");
+        assertBadInputChangesNothing(file, restored);
+
+        Files.createDirectories(restored.data.resolve("restoring"));
+        Files.createDirectories(restored.data.resolve("store/state"));
+        assertThatThrownBy(() -> start(restored)).hasMessageContaining("repeat 'leme restore'");
+        restore(file, restored);
+        start(restored, "--name=x");
+        assertThat(restored.sendAs(a.kubeconfig(), "GET", SECRETS, "").body())
+                .contains("saved")
+                .doesNotContain("lost")
+                .containsPattern("\"resourceVersion\":\"\\d{15}\"");
+        assertThat(restored.data.resolve("cluster/inherited-token-auth-file"))
+                .hasSameTextualContentAs(tokens);
+        String stale = unused.replace(":" + a.gatewayPort, ":" + restored.gatewayPort);
+        assertThatThrownBy(() -> machine("late").join(stale))
+                .hasMessageContaining("used or expired");
+        TestMachine joined = machine("joined").join(restored.invite(), "--name=b");
+        assertThat(joined.data.resolve("cluster/inherited-token-auth-file")).exists();
+        joined.send("GET", SECRETS + "/saved", "");
+        joined.close();
+
+        // It may be told before it serves, or afterwards.
+        var _ = catchThrowable(() -> a.start(""));
+        eventually(Promised.SHUTDOWN, a::isStopped);
+        assertThat(a.data.resolve("cluster/superseded")).exists();
+        write(restored, "goes-on");
+        restored.close();
+        assertThatThrownBy(() -> a.start("")).hasMessageContaining("another history");
+        Files.delete(a.data.resolve("cluster/superseded"));
+        a.start("").send("GET", SECRETS + "/lost", "");
+        assertThatThrownBy(() -> start(restored)).hasMessageContaining("another history");
+    }
+
+    private void assertBadInputChangesNothing(Path file, TestMachine target) throws Exception {
+        byte[] good = Files.readAllBytes(file);
+        byte[] changed = good.clone();
+        changed[good.length / 2] ^= 1;
+        for (byte[] bad : List.of(changed, Arrays.copyOf(good, good.length - 1), new byte[0])) {
+            Path copy = Files.write(folder.resolve("bad"), bad);
+            assertThatThrownBy(() -> restore(copy, target))
+                    .hasMessageContaining("cut off or changed");
+        }
+        assertThatThrownBy(() -> restore(key(), target))
+                .hasMessageContaining("not from 'leme backup'");
+        String right = Files.readString(key()).strip();
+        Files.writeString(key(), ArchiveKeys.generate(new SecureRandom()));
+        assertThatThrownBy(() -> restore(file, target)).hasMessageContaining("encrypted with key");
+        assertThat(target.data).doesNotExist();
+        Files.writeString(key(), "\uFEFF# for backups\r\n" + right + " # the first\r\n");
+    }
+
+    @Test
+    void anEncryptedArchiveHasKeysAndSettingsAndARehearsalLeavesItAlone() throws Exception {
+        Files.writeString(key(), ArchiveKeys.generate(new SecureRandom()));
+        String archive = "--archive-url=" + folder.resolve("archive");
+        TestMachine a = machine("a");
+        a.start(a.ports(), archive, "--archive-key-file=" + key(), "--encrypt-secrets");
+        assertEventually(
+                () -> assertThat(stored(a, ArchivedManifest.KEY)).doesNotContain("PRIVATE"));
+        write(a, "saved");
+        TestMachine copy = machine("copy");
+        assertEventually(() ->
+                assertThatCode(
+                                () -> {
+                                    copy.close();
+                                    DurableFiles.deleteTree(copy.data);
+                                    restore(archive, copy, "--rehearsal");
+                                    copy.start(copy.ports()).send("GET", SECRETS + "/saved", "");
+                                })
+                        .doesNotThrowAnyException());
+        assertThat(copy.data.resolve("pki/ca.crt"))
+                .hasSameTextualContentAs(a.data.resolve("pki/ca.crt"));
+        assertThat(folder.resolve("archive").toFile().list((_, name) -> !name.startsWith(".")))
+                .hasSize(1);
+        copy.close();
+        assertThatThrownBy(() -> copy.start(copy.ports(), archive))
+                .hasMessageContaining("rehearsal");
+    }
+
+    @Test
+    void aSnapshotIsNeitherRestoredNorStartedBesideItsCluster() throws Exception {
+        TestMachine a = machine("a").found();
+        Path file = folder.resolve("snapshot");
+        new SnapshotDownload(
+                        UpRestore.asOperator(
+                                "https://localhost:" + a.clientPort, a.data.resolve("pki")))
+                .to(file);
+        TestMachine b = machine("b");
+        SharedKeys.in(b.data.resolve("pki"));
+        for (String name : List.of("pki/operator.crt", "pki/operator.key")) {
+            Files.copy(
+                    a.data.resolve(name),
+                    b.data.resolve(name),
+                    StandardCopyOption.REPLACE_EXISTING);
+        }
+        var words = List.of("restore", file.toString(), "--up-data-dir=" + b.data);
+        assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isEqualTo(1);
+        assertThat(b.data.resolve("store")).doesNotExist();
+        a.close();
+        assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();
+        start(a);
+        assertThatThrownBy(() -> start(b)).hasMessageContaining("another history");
+        write(a, "goes-on");
+    }
+}
