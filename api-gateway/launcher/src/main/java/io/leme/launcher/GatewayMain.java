@@ -1,16 +1,14 @@
 package io.leme.launcher;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.LoggerContext;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.process.MemoryWatchdog;
 import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
 import io.leme.launcher.cli.CommandRunner;
+import io.leme.launcher.cli.ServerOutput;
 import io.leme.launcher.cli.StandaloneGateway;
 import io.leme.launcher.flag.GatewaySettings;
 import java.util.List;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// `leme gateway`: the gateway alone, with a store that runs elsewhere.
@@ -33,22 +31,9 @@ public final class GatewayMain {
 
     private static void start(CommandLine line) {
         GatewaySettings settings = GatewaySettings.of(line);
-        var logs = (LoggerContext) LoggerFactory.getILoggerFactory();
-        Logger log = logs.getLogger(GatewayMain.class);
-        if (settings.debug()) {
-            logs.getLogger("io.leme").setLevel(Level.DEBUG);
-        }
-        boolean json = settings.serving().jsonLog();
-        if (json) {
-            JsonLog.install(logs, System.err);
-            System.setErr(JsonLog.lines(log::error));
-        }
-        // Standard output stays as it is, because the audit log may be written there.
-        var gateway =
-                json
-                        ? new StandaloneGateway(JsonLog.lines(log::info), JsonLog.lines(log::info))
-                        : new StandaloneGateway(System.out, System.err);
-        settings.notices().forEach(log::warn);
+        var output = ServerOutput.install(settings.serving().jsonLog(), settings.debug());
+        var gateway = new StandaloneGateway(output.results(), output.progress());
+        settings.notices().forEach(LoggerFactory.getLogger(GatewayMain.class)::warn);
         MemoryWatchdog.start();
         // A new runner, so that a failure is reported in the format of the log.
         CommandRunner.runOrExit(_ -> gateway.start(settings), line);

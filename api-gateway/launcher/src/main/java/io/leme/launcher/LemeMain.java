@@ -8,9 +8,14 @@ import io.leme.common.process.StopSignals;
 import io.leme.common.time.LocalZone;
 import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
+import io.leme.launcher.cli.ServerOutput;
 import io.leme.launcher.cli.UpCommand;
+import io.leme.launcher.cli.UpMembership;
 import io.leme.launcher.command.GatewayCommands;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.StartFlags;
 import io.leme.store.base.StoreBudget;
+import java.io.IOException;
 import java.util.List;
 
 /// `leme up` and `leme env`.
@@ -26,13 +31,18 @@ public final class LemeMain {
         var commands = new CommandSpec("", "", "", GatewayCommands.UP, GatewayCommands.ENV);
         CommandLine line = CommandLine.parse(commands, List.of(arguments));
         boolean up = line.command().name().equals("up");
-        if (up) {
-            LogQueue.install();
-        }
+
         CommandRunner.runOrExit(
-                up
-                        ? new UpCommand(System.out, System.err)
-                        : new EnvCommand(System.out, System.getenv()),
-                line);
+                up ? LemeMain::up : new EnvCommand(System.out, System.getenv()), line);
+    }
+
+    private static void up(CommandLine line) throws IOException, InterruptedException {
+        StartFlags flags = UpMembership.settle(line);
+        UpSettings.Gateway gateway = flags.settings().gateway();
+        var output = ServerOutput.install(gateway.serving().jsonLog(), gateway.debug());
+        LogQueue.install();
+        // A new runner, so that a failure is reported in the format of the log.
+        CommandRunner.runOrExit(
+                _ -> new UpCommand(output.results(), output.progress()).run(flags), line);
     }
 }

@@ -8,6 +8,7 @@ import io.leme.launcher.command.AdminCommands;
 import io.leme.launcher.command.BackupCommands;
 import io.leme.launcher.command.ClientCommands;
 import io.leme.launcher.command.GatewayCommands;
+import io.leme.launcher.command.SettingsCommands;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -41,7 +42,7 @@ public final class HelpMain {
 
     private static final Task INSPECTING =
             new Task("Use keys, inspect a cluster and undo changes", false, ClientCommands.ALL);
-    private static final String OTHER = "Other commands";
+    private static final String OTHER = "Others";
 
     public static final CommandTree RELEASE =
             new CommandTree(
@@ -72,7 +73,9 @@ public final class HelpMain {
                                     OTHER,
                                     true,
                                     Stream.concat(
-                                                    AdminCommands.ALL.stream(),
+                                                    Stream.concat(
+                                                            AdminCommands.ALL.stream(),
+                                                            SettingsCommands.ALL.stream()),
                                                     Stream.of(COMPLETION, VERSION, HELP))
                                             .toList())));
 

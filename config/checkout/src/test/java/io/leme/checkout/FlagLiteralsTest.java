@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.cli.FlagSpec;
 import io.leme.fixtures.SourceTree;
+import io.leme.launcher.command.GatewayCommands;
+import io.leme.launcher.command.UpFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +27,7 @@ class FlagLiteralsTest {
         "raft-store/server, store/cli/snapshot, (snapshot|import) .*|promote",
         "api-gateway/launcher, launcher/flag, up|gateway",
         "api-gateway/launcher, launcher/terminal,"
-                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig|(member|ca|kv) .*"
+                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig|(member|ca|kv|settings|encryption) .*"
     })
     void aPackageReadsExactlyTheFlagsOfItsCommands(String module, String folder, String commands)
             throws IOException {
@@ -53,7 +55,17 @@ class FlagLiteralsTest {
                         declared.contains(name)
                                 || prefixes.contains(name)
                                 || name.startsWith("--help"));
+        // `leme up` refuses some flags, and passes others on to the store.
+        List<String> unread =
+                GatewayCommands.UP.flags().stream()
+                        .filter(flag ->
+                                UpFlags.isOfStore(flag)
+                                        || UpFlags.whyOwned(flag.name()).isPresent())
+                        .map(FlagSpec::name)
+                        .filter(_ -> "up".matches(commands))
+                        .toList();
         assertThat(declared)
+                .filteredOn(name -> !unread.contains(name))
                 .allMatch(name ->
                         read.contains(name) || prefixes.stream().anyMatch(name::startsWith));
     }

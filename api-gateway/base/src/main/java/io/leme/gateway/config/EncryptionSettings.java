@@ -7,6 +7,16 @@ import java.util.Optional;
 ///
 /// @param file an EncryptionConfiguration; empty for no encryption
 /// @param reloads whether a change of the file takes effect without a restart
-public record EncryptionSettings(Optional<Path> file, boolean reloads) {
+/// @param generated whether Leme writes the file. Nothing is encrypted until it exists, and the
+///   store refuses values under the keys that were retired from it.
+public record EncryptionSettings(Optional<Path> file, boolean reloads, boolean generated) {
     public static final EncryptionSettings NONE = new EncryptionSettings(Optional.empty(), false);
+
+    public EncryptionSettings(Optional<Path> file, boolean reloads) {
+        this(file, reloads, false);
+    }
+
+    public static EncryptionSettings generated(Path file) {
+        return new EncryptionSettings(Optional.of(file), true, true);
+    }
 }

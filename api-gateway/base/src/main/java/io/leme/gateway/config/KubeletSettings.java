@@ -36,13 +36,15 @@ public record KubeletSettings(
         addressTypes = List.copyOf(addressTypes);
     }
 
-    /// The settings of `leme up`, which prefers addresses to names, as kubeadm does.
-    public static KubeletSettings ofCluster(Supplier<IdentityFiles> identity) {
-        return new KubeletSettings(
-                Optional.of(identity),
-                Optional.empty(),
-                List.of("InternalIP", "ExternalIP", "Hostname"),
-                STANDARD.timeout,
-                Optional.of(CLUSTER_USER));
+    /// These settings with the certificate of `leme up`, unless they have one.
+    public KubeletSettings orIdentity(Supplier<IdentityFiles> generated) {
+        return identity.isPresent()
+                ? this
+                : new KubeletSettings(
+                        Optional.of(generated),
+                        authority,
+                        addressTypes,
+                        timeout,
+                        Optional.of(CLUSTER_USER));
     }
 }

@@ -42,6 +42,11 @@ public record StorageSettings(
                 history);
     }
 
+    public StorageSettings with(EncryptionSettings other) {
+        return new StorageSettings(
+                other, protobuf, overrides, eventTtl, leaseReuse, compactionInterval, history);
+    }
+
     /// The endpoints of the store of a resource; empty for the main store.
     public Optional<List<String>> overrideOf(GroupResource resource) {
         return Optional.ofNullable(overrides.get(resource))

@@ -325,6 +325,7 @@ public final class WorkerInstaller {
                         .replace("${SERVER}", join.server())
                         .replace("${CLUSTER_CIDR}", clusterCidr())
                         .replace("${PROXY_IMAGE}", settings.proxyImage(release))
+                        .replace("${DNS_ADDRESS}", settings.dnsAddress())
                         .replace("${DNS_IMAGE}", settings.dnsImage(release));
         for (String document : manifest.split("(?m)^---$", -1)) {
             ObjectNode object = parse(resource, document);

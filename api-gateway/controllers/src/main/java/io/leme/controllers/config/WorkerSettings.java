@@ -11,6 +11,7 @@ import java.util.OptionalInt;
 /// @param address IPv4, at which nodes and pods reach the gateway
 /// @param endpoint of a load balancer, which nodes then use in place of `address`
 /// @param clusterCidr of which each node gets a part; empty to give nodes none
+/// @param dnsAddress the cluster IP with which the service of CoreDNS is created
 /// @param imageRepository of the add-ons
 /// @param tokenTtl lifetime of the bootstrap token that a start creates
 /// @param disableForceDetachOnTimeout as the flag of kube-controller-manager
@@ -18,6 +19,7 @@ public record WorkerSettings(
         String address,
         Optional<Endpoint> endpoint,
         Optional<IpNetwork> clusterCidr,
+        String dnsAddress,
         String imageRepository,
         Duration tokenTtl,
         boolean disableForceDetachOnTimeout) {
@@ -31,12 +33,24 @@ public record WorkerSettings(
 
     public WorkerSettings withClusterCidr(Optional<IpNetwork> network) {
         return new WorkerSettings(
-                address, endpoint, network, imageRepository, tokenTtl, disableForceDetachOnTimeout);
+                address,
+                endpoint,
+                network,
+                dnsAddress,
+                imageRepository,
+                tokenTtl,
+                disableForceDetachOnTimeout);
     }
 
     public WorkerSettings withImageRepository(String repository) {
         return new WorkerSettings(
-                address, endpoint, clusterCidr, repository, tokenTtl, disableForceDetachOnTimeout);
+                address,
+                endpoint,
+                clusterCidr,
+                dnsAddress,
+                repository,
+                tokenTtl,
+                disableForceDetachOnTimeout);
     }
 
     /// The `HOST:PORT` that nodes connect to.

@@ -51,7 +51,7 @@ metadata:
   labels: {k8s-app: kube-dns, kubernetes.io/name: CoreDNS, kubernetes.io/cluster-service: "true"}
 spec:
   # The tenth address of the services' network, which is fixed in `leme up`.
-  clusterIP: 10.96.0.10
+  clusterIP: "${DNS_ADDRESS}"
   selector: {k8s-app: kube-dns}
   ports:
   - {name: dns, port: 53, protocol: UDP}

@@ -194,6 +194,7 @@ class JoinObjectsTest extends ClusterFixture {
                         Optional.empty(),
                         IpNetwork.parse("10.244.0.0/16"),
                         "",
+                        "",
                         Duration.ZERO,
                         false);
 
@@ -215,6 +216,7 @@ class JoinObjectsTest extends ClusterFixture {
                         address,
                         balancer,
                         Optional.empty(),
+                        "10.96.0.10",
                         "images.test",
                         Duration.ofHours(1),
                         false);

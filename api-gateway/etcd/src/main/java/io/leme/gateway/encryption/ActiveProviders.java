@@ -24,7 +24,7 @@ final class ActiveProviders implements AutoCloseable {
                     new GroupResource("", "rangeallocations"),
                     new GroupResource("", "apiserveripinfo"));
 
-    private final String hash;
+    private final EncryptionConfig config;
     private final EncryptionMetrics metrics;
     private final Map<GroupResource, List<Provider>> byPattern = new HashMap<>();
     private final List<KmsTransformer> plugins = new ArrayList<>();
@@ -39,7 +39,7 @@ final class ActiveProviders implements AutoCloseable {
             EncryptionMetrics metrics,
             Runnable onNewKeys)
             throws IOException {
-        this.hash = config.hash();
+        this.config = config;
         this.metrics = metrics;
         try {
             for (EncryptionConfig.Rule rule : config.rules()) {
@@ -72,8 +72,8 @@ final class ActiveProviders implements AutoCloseable {
         };
     }
 
-    String hash() {
-        return hash;
+    EncryptionConfig config() {
+        return config;
     }
 
     boolean hasPlugins() {

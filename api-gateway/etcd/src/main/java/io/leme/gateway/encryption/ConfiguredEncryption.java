@@ -4,10 +4,12 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -25,6 +27,7 @@ public final class ConfiguredEncryption implements Encryption {
     private final SecureRandom random = new SecureRandom();
     private final Closer closer = new Closer();
     private final boolean checked;
+    private final RetiredKeys retired = new RetiredKeys();
     private volatile ActiveProviders active;
     private volatile Runnable listener = () -> {};
 
@@ -45,7 +48,10 @@ public final class ConfiguredEncryption implements Encryption {
         this.metrics = metrics;
         active = new ActiveProviders(source.get(), random, metrics, this::announceKeys);
         checked = reloads || active.hasPlugins();
-        metrics.showConfig(active.hash());
+        retired.remember(active.config());
+        if (!active.config().equals(EncryptionConfig.NONE)) {
+            metrics.showConfig(active.config().hash());
+        }
         closer.add("the providers of encryption", this::closeProviders);
         if (reloads) {
             closer.add(PeriodicTask.start("encryption-reload", RELOAD_INTERVAL, this::reload));
@@ -68,8 +74,13 @@ public final class ConfiguredEncryption implements Encryption {
     }
 
     @Override
-    public String configurationHash() {
-        return active.hash();
+    public EncryptionConfig configuration() {
+        return active.config();
+    }
+
+    @Override
+    public List<WriteGuard> guardsOf(byte[] stored) {
+        return retired.guardsOf(stored);
     }
 
     @Override
@@ -84,12 +95,16 @@ public final class ConfiguredEncryption implements Encryption {
 
     /// Applies a changed file, if it is valid and its plugins are healthy. Another one is logged
     /// once, but tried each time.
+    @Override
     public synchronized void reload() {
         replaced.ifPresent(ActiveProviders::close);
         replaced = Optional.empty();
         try {
             EncryptionConfig config = source.get();
-            if (!config.hash().equals(active.hash()) && !closer.isClosed()) {
+            if (config.hash().isEmpty() && !active.config().hash().isEmpty()) {
+                throw new IOException("its file is missing");
+            }
+            if (!config.hash().equals(active.config().hash()) && !closer.isClosed()) {
                 apply(config);
             }
             lastError = "";
@@ -109,6 +124,7 @@ public final class ConfiguredEncryption implements Encryption {
             next.close();
             throw new IOException("health check for new transformers failed: " + fault.get());
         }
+        retired.remember(config);
         replaced = Optional.of(active);
         active = next;
         metrics.recordReload(true);

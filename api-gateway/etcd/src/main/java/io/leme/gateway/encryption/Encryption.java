@@ -2,6 +2,8 @@ package io.leme.gateway.encryption;
 
 import io.leme.gateway.storage.ValueTransformer;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.WriteGuard;
+import java.util.List;
 import java.util.Optional;
 
 /// How the values of each resource are stored. Thread-safe.
@@ -20,9 +22,17 @@ public interface Encryption extends AutoCloseable {
     /// Sets what runs when values that were unreadable may have become readable.
     default void onNewKeys(Runnable listener) {}
 
-    /// That of the configuration in effect; empty if there is none.
-    default String configurationHash() {
-        return "";
+    /// The one in effect.
+    default EncryptionConfig configuration() {
+        return EncryptionConfig.NONE;
+    }
+
+    /// Applies a changed file now.
+    default void reload() {}
+
+    /// The conditions under which the store may take a value ([RetiredKeys]).
+    default List<WriteGuard> guardsOf(byte[] stored) {
+        return List.of();
     }
 
     /// Whether there are plugins, or a reload may bring some.

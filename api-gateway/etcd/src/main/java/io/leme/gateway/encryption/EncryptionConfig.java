@@ -1,7 +1,9 @@
 package io.leme.gateway.encryption;
 
+import io.leme.common.digest.Digests;
 import io.leme.gateway.encryption.kms.KmsEndpoint;
 import io.leme.machinery.meta.GroupResource;
+import java.util.HexFormat;
 import java.util.List;
 
 /// The content of a valid EncryptionConfiguration.
@@ -10,6 +12,8 @@ import java.util.List;
 public record EncryptionConfig(List<Rule> rules, String hash) {
     /// Stands for all groups, or all resources of a group.
     public static final String ANY = "*";
+
+    public static final EncryptionConfig NONE = new EncryptionConfig(List.of(), "");
 
     public EncryptionConfig {
         rules = List.copyOf(rules);
@@ -25,6 +29,19 @@ public record EncryptionConfig(List<Rule> rules, String hash) {
 
     /// A provider. One with several keys has an entry for each.
     public sealed interface Entry {
+        /// The same for all providers that read each other's values. It does not reveal a key.
+        default String fingerprint() {
+            return switch (this) {
+                case Unencrypted _ -> "identity";
+                case Key key ->
+                        Digests.sha256Hex(
+                                        Provider.prefixOf(key)
+                                                + HexFormat.of().formatHex(key.secret))
+                                .substring(0, 32);
+                case Kms(KmsEndpoint endpoint) -> "kms:" + endpoint.name();
+            };
+        }
+
         /// No encryption.
         record Unencrypted() implements Entry {}
 

@@ -9,6 +9,8 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.FieldError;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -57,12 +59,21 @@ public final class EncryptionFile {
         Path file = settings.file().get();
         try {
             return new ConfiguredEncryption(
-                    () -> read(file),
-                    settings.reloads(),
+                    () -> read(settings),
+                    settings.reloads() && Files.exists(file),
                     new EncryptionMetrics(metrics, serverId.get(), clock));
         } catch (IOException e) {
             throw new ConfigFileException(file, e);
         }
+    }
+
+    /// A generated file need not exist.
+    public static EncryptionConfig read(EncryptionSettings settings) {
+        return settings.file()
+                .filter(file ->
+                        !settings.generated() || !Files.notExists(file, LinkOption.NOFOLLOW_LINKS))
+                .map(EncryptionFile::read)
+                .orElse(EncryptionConfig.NONE);
     }
 
     /// @throws ConfigFileException with all errors of the file, and none of its keys

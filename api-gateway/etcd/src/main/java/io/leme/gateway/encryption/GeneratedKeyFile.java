@@ -1,55 +1,70 @@
 package io.leme.gateway.encryption;
 
+import io.leme.gateway.encryption.EncryptionConfig.Entry;
 import io.leme.gateway.encryption.cipher.Secretbox;
 import io.leme.machinery.pki.AtomicFiles;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
+import java.util.stream.Collectors;
 
-/// An EncryptionConfiguration with a random key, for a cluster that is given none.
+/// An EncryptionConfiguration with random keys for secrets, for a cluster that is given none.
 public final class GeneratedKeyFile {
     private GeneratedKeyFile() {}
 
-    /// Writes the file for its owner alone, unless it exists. It is on disk when this returns, so
-    /// no crash leaves encrypted values without their key.
+    /// Writes the file with a new key, unless it exists.
     ///
     /// @param file in an existing folder that no other process writes
     /// @throws UncheckedIOException if it can't be written
     public static void createIfAbsent(Path file) {
-        if (!Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            return;
-        }
-        byte[] secret = new byte[Secretbox.KEY_BYTES];
-        new SecureRandom().nextBytes(secret);
-        AtomicFiles.writeSecret(file, configuration(Base64.getEncoder().encodeToString(secret)));
-        try (FileChannel folder = FileChannel.open(file.toAbsolutePath().resolveSibling("."))) {
-            folder.force(true);
-        } catch (IOException e) {
-            throw new UncheckedIOException(file + " can't be written", e);
+        if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
+            write(file, text(List.of(newKey("key1", new SecureRandom()), new Entry.Unencrypted())));
         }
     }
 
+    /// Writes the file for its owner alone. It is on disk when this returns, so no crash leaves
+    /// encrypted values without their key.
+    public static void write(Path file, String text) {
+        AtomicFiles.writeSecret(file, text);
+        AtomicFiles.syncFolder(file.toAbsolutePath().resolveSibling("."));
+    }
+
     /// Secretbox, because its key needs no rotation however many values it encrypts.
-    private static String configuration(String secret) {
+    public static Entry.Key newKey(String name, SecureRandom random) {
+        byte[] secret = new byte[Secretbox.KEY_BYTES];
+        random.nextBytes(secret);
+        return new Entry.Key(KeyAlgorithm.SECRETBOX, name, secret);
+    }
+
+    /// @param providers the writing one first; none of KMS
+    public static String text(List<Entry> providers) {
         return """
-        # Without this key the secrets in the store and in its snapshots can't be read.
+        # Without these keys the secrets in the store and in its snapshots can't be read.
         apiVersion: apiserver.config.k8s.io/v1
         kind: EncryptionConfiguration
         resources:
           - resources: [secrets]
             providers:
-              - secretbox:
-                  keys:
-                    - name: key1
-                      secret: "%s"
-              # Reads the secrets that were stored before this file was made.
-              - identity: {}
         """
-                .formatted(secret);
+                + providers.stream()
+                        .map(each -> text(each).indent(6))
+                        .collect(Collectors.joining());
+    }
+
+    private static String text(Entry provider) {
+        return switch (provider) {
+            case Entry.Unencrypted _ -> "- identity: {}";
+            case Entry.Key key ->
+                    "- %s:\n    keys:\n      - name: %s\n        secret: \"%s\""
+                            .formatted(
+                                    key.algorithm().field(),
+                                    key.name(),
+                                    Base64.getEncoder().encodeToString(key.secret()));
+            case Entry.Kms _ -> throw new IllegalArgumentException("KMS has no key to generate");
+        };
     }
 }

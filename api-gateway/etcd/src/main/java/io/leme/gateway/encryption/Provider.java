@@ -16,8 +16,11 @@ record Provider(String prefix, ValueTransformer transformer) {
     static final String ENCRYPTED = "k8s:enc:";
 
     static Provider of(EncryptionConfig.Entry.Key key, SecureRandom random) {
-        String prefix = ENCRYPTED + key.algorithm().field() + ":v1:" + key.name() + ":";
-        return new Provider(prefix, new KeyTransformer(key, random));
+        return new Provider(prefixOf(key), new KeyTransformer(key, random));
+    }
+
+    static String prefixOf(EncryptionConfig.Entry.Key key) {
+        return ENCRYPTED + key.algorithm().field() + ":v1:" + key.name() + ":";
     }
 
     static Provider of(KmsEndpoint endpoint, KmsTransformer transformer) {

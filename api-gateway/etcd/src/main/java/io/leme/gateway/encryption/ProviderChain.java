@@ -23,7 +23,7 @@ final class ProviderChain implements ValueTransformer {
 
                 @Override
                 public Plain fromStorage(String key, byte[] stored) throws IOException {
-                    if (startsWith(stored, ENCRYPTED)) {
+                    if (isEncrypted(stored)) {
                         throw new IOException("identity transformer tried to read encrypted data");
                     }
                     return new Plain(stored, false);
@@ -40,7 +40,7 @@ final class ProviderChain implements ValueTransformer {
     private record Link(
             byte[] prefix, ValueTransformer transformer, EncryptionMetrics.OfPrefix metrics) {
         boolean reads(byte[] stored) {
-            return prefix.length == 0 ? !startsWith(stored, ENCRYPTED) : startsWith(stored, prefix);
+            return prefix.length == 0 ? !isEncrypted(stored) : startsWith(stored, prefix);
         }
 
         byte[] write(String key, byte[] plain) {
@@ -124,7 +124,7 @@ final class ProviderChain implements ValueTransformer {
 
     /// Names the provider of a value, and nothing else of it.
     private static String missing(byte[] stored) {
-        if (!startsWith(stored, ENCRYPTED)) {
+        if (!isEncrypted(stored)) {
             return "the value is not encrypted, and the provider identity is not configured";
         }
         Matcher prefix =
@@ -139,7 +139,11 @@ final class ProviderChain implements ValueTransformer {
                 : "the value is encrypted in an unknown way";
     }
 
-    private static boolean startsWith(byte[] value, byte[] prefix) {
+    static boolean isEncrypted(byte[] value) {
+        return startsWith(value, ENCRYPTED);
+    }
+
+    static boolean startsWith(byte[] value, byte[] prefix) {
         return value.length >= prefix.length
                 && Arrays.equals(value, 0, prefix.length, prefix, 0, prefix.length);
     }

@@ -57,6 +57,15 @@ public final class EmbeddedStore {
         }
     }
 
+    /// @throws StartupException if the store would refuse its flags
+    static void check(UpSettings settings, UpCertificates keys) {
+        try {
+            var _ = StoreSettings.parse(flags(settings, keys, List.of()), Map.of());
+        } catch (InvalidSettingsException e) {
+            throw new StartupException(String.join("; ", e.problems()), e);
+        }
+    }
+
     /// Whether a member has ever claimed this directory.
     static boolean existsIn(Path directory) {
         try {
@@ -72,7 +81,7 @@ public final class EmbeddedStore {
             throws IOException, InterruptedException {
         List<String> flags = flags(settings, keys, List.of());
         // Ratis tells the members of one process apart by their ids, which come from the token.
-        flags.add("--initial-cluster-token=leme-temporary");
+        flags.add("--initial-cluster-token=" + UUID.randomUUID());
         Thread owner = Thread.currentThread();
         return open(settings, flags, (_, _) -> owner.interrupt());
     }
@@ -178,7 +187,7 @@ public final class EmbeddedStore {
                 "--force-new-cluster=" + machine.forced());
         if (machine.address().isEmpty()) {
             // No other member needs old entries, and a start reads all that are kept.
-            flags.add("--snapshot-catchup-entries=0");
+            flags.addFirst("--snapshot-catchup-entries=0");
         } else if (!existsIn(settings.data().store())) {
             // Ids follow from token and address. A first machine that has lost all but its keys
             // must not get its old ones, or its former peers would mix their log with its new one.

@@ -88,12 +88,12 @@ final class GatewayCredentials {
 
     /// The names of this machine, and those by which pods reach the service `kubernetes`.
     private List<String> serverNames() {
-        var services = new ServiceNetwork(settings.api().services().network());
+        List<IpNetwork> services = settings.api().services().networks();
         List<String> names =
                 new ArrayList<>(
                         UpCertificates.withServiceNames(
                                 UpCertificates.hosts(settings.host()), services));
-        settings.api().services().networks().forEach(each -> names.add(serviceAddress(each)));
+
         settings.api().advertisedAddress().ifPresent(names::add);
         names.addAll(advertised().names());
         names.addAll(settings.alternativeNames());

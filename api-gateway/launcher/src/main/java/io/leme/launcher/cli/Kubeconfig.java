@@ -16,30 +16,43 @@ import java.util.Optional;
 /// can be moved, and has to be protected like the key.
 ///
 /// @param token identifies the user instead of the certificate
-record Kubeconfig(String server, Path authority, IdentityFiles user, Optional<AdminToken> token) {
+/// @param serverName for which the server is asked in place of its host
+record Kubeconfig(
+        String server,
+        Optional<String> serverName,
+        Path authority,
+        IdentityFiles user,
+        Optional<AdminToken> token) {
     Kubeconfig(String server, Path authority, IdentityFiles user) {
-        this(server, authority, user, Optional.empty());
+        this(server, Optional.empty(), authority, user, Optional.empty());
     }
 
     /// Writes the file if its content has changed.
     void writeTo(Path file) throws IOException {
-        String text = text(server, authority, UpCertificates.ADMIN_NAME, credentials());
+        String text = text(server, serverName, authority, UpCertificates.ADMIN_NAME, credentials());
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
             AtomicFiles.writeSecret(file, text);
         }
     }
 
     /// The text for another user than the administrator.
-    static String ofUser(String server, Path authority, String name, Identity user)
+    static String ofUser(
+            String server, Optional<String> serverName, Path authority, String name, Identity user)
             throws IOException {
         return text(
                 server,
+                serverName,
                 authority,
                 "'" + name.replace("'", "''") + "'",
                 certified(PemFiles.text(user.certificate()), PemFiles.text(user.key())));
     }
 
-    private static String text(String server, Path authority, String name, String credentials)
+    private static String text(
+            String server,
+            Optional<String> serverName,
+            Path authority,
+            String name,
+            String credentials)
             throws IOException {
         return """
         apiVersion: v1
@@ -61,7 +74,7 @@ record Kubeconfig(String server, Path authority, IdentityFiles user, Optional<Ad
             user: %s
         """
                 .formatted(
-                        server,
+                        server + serverName.map("\n    tls-server-name: "::concat).orElse(""),
                         base64(Files.readString(authority, ISO_8859_1)),
                         name,
                         credentials.indent(4).stripTrailing(),

@@ -12,7 +12,7 @@ final class MemberFlags {
 
     /// @return a list to which the caller adds name, directory and URLs
     static List<String> of(UpSettings settings, UpCertificates keys) {
-        List<String> flags = new ArrayList<>(settings.storeFlags());
+        List<String> flags = new ArrayList<>();
         Collections.addAll(
                 flags,
                 "--initial-cluster-token=leme-up",
@@ -32,6 +32,7 @@ final class MemberFlags {
                 // While the gateway loads its classes, a call can exceed the default of 300 ms.
                 "--warning-unary-request-duration=1s",
                 "--unsafe-no-fsync=" + settings.inMemory());
+        flags.addAll(settings.storeFlags());
         return flags;
     }
 

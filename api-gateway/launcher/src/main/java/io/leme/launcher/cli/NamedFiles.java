@@ -11,7 +11,10 @@ import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.IdentityProviders;
+import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.OpenIdSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.WebhookSettings;
@@ -31,6 +34,7 @@ import io.leme.machinery.pki.PkiException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,29 +53,48 @@ public final class NamedFiles {
         try {
             checkTokens(settings.tokens());
             checkStore(settings.store());
-            checkCertificates(settings);
+            settings.identity().ifPresent(NamedFiles::checkPair);
+            checkCertificates(
+                    settings.serving(),
+                    settings.clientAuthority(),
+                    settings.kubelets(),
+                    settings.frontProxy());
             settings.tokenKeys().ifPresent(NamedFiles::checkTokenKeys);
-            read(settings.storage().encryption().file(), EncryptionFile::read);
-            EgressSelector egress = egress(settings.api());
-            checkAudit(settings.audit(), egress);
-            checkAdmission(settings.api());
-            checkProviders(settings.api(), egress);
-            checkAuthorization(settings.api().authorization(), egress);
+            checkApi(settings.api(), settings.storage(), settings.audit());
         } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
     }
 
     /// The same for `leme up`.
-    static void check(UpSettings settings) {
+    public static void check(UpSettings settings) {
+        UpSettings.Gateway gateway = settings.gateway();
         try {
             checkTokens(settings.tokens());
-            read(settings.gateway().encryption().file(), EncryptionFile::read);
-            checkAudit(settings.gateway().audit(), EgressSelector.NONE);
-            checkAdmission(settings.api());
+            checkCertificates(
+                    gateway.serving(),
+                    gateway.clientAuthority(),
+                    gateway.kubelets(),
+                    gateway.frontProxy());
+            for (String generated : List.of("ca.crt", SignerKeys.FOLDER + "/ca.crt")) {
+                requireDisjoint(
+                        Optional.of(settings.data().keys().resolve(generated)),
+                        gateway.frontProxy());
+            }
+            read(gateway.verifyingKeys(), CredentialFiles::verifyingKeys);
+            checkApi(gateway.api(), gateway.storage(), gateway.audit());
         } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private static void checkApi(ApiSettings api, StorageSettings storage, AuditSettings audit) {
+        read(storage.encryption().file(), EncryptionFile::read);
+        EgressSelector egress = egress(api);
+        checkAudit(audit, egress);
+        checkAdmission(api);
+        checkProviders(api, egress);
+        checkAuthorization(api.authorization(), egress);
     }
 
     /// Checks the file of `--token-auth-file`.
@@ -113,22 +136,24 @@ public final class NamedFiles {
         }
     }
 
-    private static void checkCertificates(GatewaySettings settings) {
-        settings.identity().ifPresent(NamedFiles::checkPair);
-        settings.serving().connections().sniCertificates().forEach(each -> checkPair(each.files()));
-        read(settings.clientAuthority(), PemFiles::certificates);
-        settings.kubelets().identity().map(Supplier::get).ifPresent(NamedFiles::checkPair);
-        read(settings.kubelets().authority(), PemFiles::certificates);
-        settings.frontProxy()
-                .flatMap(FrontProxySettings::clientIdentity)
-                .ifPresent(NamedFiles::checkPair);
-        read(settings.frontProxy().map(FrontProxySettings::authority), PemFiles::certificates);
-        settings.frontProxy()
-                .filter(proxy -> proxy.names().isEmpty())
-                .ifPresent(proxy ->
-                        read(
-                                settings.clientAuthority(),
-                                file -> requireDisjoint(file, proxy.authority())));
+    private static void checkCertificates(
+            ServingSettings serving,
+            Optional<Path> clients,
+            KubeletSettings kubelets,
+            Optional<FrontProxySettings> proxy) {
+        serving.connections().sniCertificates().forEach(each -> checkPair(each.files()));
+        read(clients, PemFiles::certificates);
+        kubelets.identity().map(Supplier::get).ifPresent(NamedFiles::checkPair);
+        read(kubelets.authority(), PemFiles::certificates);
+        proxy.flatMap(FrontProxySettings::clientIdentity).ifPresent(NamedFiles::checkPair);
+        read(proxy.map(FrontProxySettings::authority), PemFiles::certificates);
+        requireDisjoint(clients, proxy);
+    }
+
+    private static void requireDisjoint(
+            Optional<Path> clients, Optional<FrontProxySettings> proxy) {
+        proxy.filter(each -> each.names().isEmpty())
+                .ifPresent(each -> read(clients, file -> requireDisjoint(file, each.authority())));
     }
 
     /// The gateway and aggregated servers believe every holder of a certificate of the front

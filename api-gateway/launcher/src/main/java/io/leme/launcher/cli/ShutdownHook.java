@@ -13,10 +13,6 @@ final class ShutdownHook {
 
     private ShutdownHook() {}
 
-    static void register(Closer closer) {
-        register(closer, Duration.ZERO);
-    }
-
     /// @param wait the most that the closer is configured to wait for
     static void register(Closer closer, Duration wait) {
         StopSignals.onExit("stop", () -> close(closer, wait));

@@ -41,8 +41,10 @@ record SignerKeys(PkiDirectory keys) {
     /// signed in an earlier run stay valid, also without `--nodes`.
     ///
     /// @param signs whether this run signs requests
-    static Path clientAuthorities(Path folder, Path generated, boolean signs) throws IOException {
-        List<X509Certificate> all = new ArrayList<>(PemFiles.certificates(generated));
+    static Path clientAuthorities(Path folder, List<Path> others, boolean signs)
+            throws IOException {
+        List<X509Certificate> all = new ArrayList<>();
+        others.forEach(file -> all.addAll(PemFiles.certificates(file)));
         if (signs || existIn(folder)) {
             all.addAll(PemFiles.certificates(in(folder).authority().certificate()));
         }

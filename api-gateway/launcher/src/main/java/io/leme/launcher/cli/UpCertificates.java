@@ -4,6 +4,7 @@ import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -57,7 +58,11 @@ public record UpCertificates(
     ///   read the certificate, and they support the keys that take no time to generate.
     /// @param advertised further names and addresses of this machine
     static UpCertificates prepare(
-            PkiDirectory keys, String listenHost, boolean hasToken, String... advertised) {
+            PkiDirectory keys,
+            String listenHost,
+            List<IpNetwork> services,
+            boolean hasToken,
+            String... advertised) {
         List<String> hosts = hosts(listenHost);
         List<String> served =
                 Stream.concat(hosts.stream(), Stream.of(advertised)).distinct().toList();
@@ -70,8 +75,7 @@ public record UpCertificates(
                 keys.authorityCertificate(),
                 keys.identity(
                         "server",
-                        CertificateProfile.server(
-                                "leme", withServiceNames(served, ServiceNetwork.STANDARD))),
+                        CertificateProfile.server("leme", withServiceNames(served, services))),
                 keys.identity("peer", CertificateProfile.peer(PEER_NAME, served)),
                 keys.identity("gateway", CertificateProfile.client(GATEWAY_NAME)),
                 serviceAccounts(keys),
@@ -92,16 +96,18 @@ public record UpCertificates(
     }
 
     /// Adds the names and the address of the service `kubernetes`, by which pods reach the gateway.
-    static List<String> withServiceNames(List<String> hosts, ServiceNetwork services) {
+    static List<String> withServiceNames(List<String> hosts, List<IpNetwork> services) {
         Stream<String> names =
                 Stream.of(
                         "kubernetes",
                         "kubernetes.default",
                         "kubernetes.default.svc",
-                        "kubernetes.default.svc.cluster.local",
-                        // In the JDK's form, in which existing certificates are compared.
-                        services.first().address().getHostAddress());
-        return Stream.concat(hosts.stream(), names).distinct().toList();
+                        "kubernetes.default.svc.cluster.local");
+        // In the JDK's form, in which existing certificates are compared.
+        Stream<String> addresses =
+                services.stream()
+                        .map(each -> new ServiceNetwork(each).first().address().getHostAddress());
+        return Stream.concat(hosts.stream(), Stream.concat(names, addresses)).distinct().toList();
     }
 
     /// Host names and addresses by which this machine is reached locally and from its network.

@@ -5,28 +5,17 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.StandardInput;
 import io.leme.common.process.SystemdNotifier;
 import io.leme.controllers.config.JoinCredentials;
-import io.leme.gateway.config.EncryptionSettings;
-import io.leme.gateway.config.KubeletSettings;
-import io.leme.gateway.config.ServerSettings;
-import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.StorageSettings;
-import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.encryption.GeneratedKeyFile;
+import io.leme.gateway.http.probe.HealthCheck;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
-import io.leme.launcher.flag.JoinOptions;
-import io.leme.launcher.flag.MoveOptions;
-import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.ClusterCatchUp;
 import io.leme.launcher.machine.ClusterRoutes;
-import io.leme.launcher.machine.Join;
 import io.leme.launcher.machine.MachineCheck;
 import io.leme.launcher.machine.MachineContext;
-import io.leme.launcher.machine.MachineFiles;
-import io.leme.launcher.machine.Move;
+import io.leme.launcher.machine.StartFlags;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.config.SimulationSettings;
@@ -34,8 +23,6 @@ import io.leme.store.MemoryDirectory;
 import io.leme.store.StoreServer;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -46,7 +33,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// `leme up`: runs a store and the gateway until it is stopped.
@@ -54,9 +43,11 @@ public final class UpCommand implements CommandRunner.Command {
     /// How long the start waits for the nodes and for work that is left from the last run.
     static final Duration NODES_WAIT = Duration.ofSeconds(10);
 
+    private static final Logger LOG = LoggerFactory.getLogger(UpCommand.class);
+
     private final PrintStream out;
     private final PrintStream progressTo;
-    private final Consumer<Closer> owner;
+    private final BiConsumer<Closer, Duration> owner;
     private final Consumer<Closer> stop;
 
     public UpCommand(PrintStream out, PrintStream progressTo) {
@@ -65,13 +56,13 @@ public final class UpCommand implements CommandRunner.Command {
 
     /// @param owner closes what was started, when it is to stop
     UpCommand(PrintStream out, PrintStream progressTo, Consumer<Closer> owner) {
-        this(out, progressTo, owner, Closer::close);
+        this(out, progressTo, (closer, _) -> owner.accept(closer), Closer::close);
     }
 
     private UpCommand(
             PrintStream out,
             PrintStream progressTo,
-            Consumer<Closer> owner,
+            BiConsumer<Closer, Duration> owner,
             Consumer<Closer> stop) {
         this.stop = stop;
         this.owner = owner;
@@ -81,53 +72,25 @@ public final class UpCommand implements CommandRunner.Command {
 
     @Override
     public void run(CommandLine line) throws IOException, InterruptedException {
-        addClusterFlags(line);
-        UpSettings settings = UpSettings.of(line);
-        settings.notices().forEach(LoggerFactory.getLogger(UpCommand.class)::warn);
-        beginMove(new MoveOptions(line), settings);
-        start(settings, SystemdNotifier.ofProcess());
-        if (settings.exitsWithInput()) {
+        run(UpMembership.settle(line));
+    }
+
+    public void run(StartFlags first) throws IOException, InterruptedException {
+        StartFlags flags = first;
+        flags.settings().notices().forEach(LOG::warn);
+        while (!start(flags, SystemdNotifier.ofProcess())) {
+            LOG.info("Starting again, because the cluster's settings have changed");
+            flags = flags.again();
+        }
+        if (flags.settings().exitsWithInput()) {
             StandardInput.exitAtItsEnd();
         }
     }
 
-    /// Joins a cluster if the line asks for it, and adds the flags that this machine remembers.
-    private static void addClusterFlags(CommandLine line) throws IOException, InterruptedException {
-        UpDataDirectory data = UpDataDirectory.of(line);
-        var files = new MachineFiles(data);
-        var options = new JoinOptions(line);
-        Optional<URI> cluster = options.gateway();
-        if (cluster.isPresent()) {
-            AtomicFiles.createFolder(data.root());
-            try (var _ = DirectoryLock.acquire(data.lock())) {
-                new Join(
-                                options,
-                                files,
-                                Clock.systemUTC(),
-                                place -> PortCheck.require(place.bindAddress(), place.ports()))
-                        .run(cluster.get());
-            }
-        }
-        if (!UpDataDirectory.isUnused(line)) {
-            new Move(data).chooseAddress(new MoveOptions(line));
-            files.flags().ifPresent(flags -> flags.addTo(line));
-        }
-    }
-
-    private static void beginMove(MoveOptions options, UpSettings settings) throws IOException {
-        if (!options.isMoved()) {
-            return;
-        }
-        List<String> peers = options.peerUrls(settings);
-        if (!settings.inMemory() && Files.exists(settings.data().cluster())) {
-            try (var _ = DirectoryLock.acquire(settings.data().lock())) {
-                new Move(settings.data()).begin(settings, peers);
-            }
-        }
-    }
-
-    private void start(UpSettings given, SystemdNotifier systemd)
+    /// @return false if all is closed again, because the cluster has other settings
+    private boolean start(StartFlags flags, SystemdNotifier systemd)
             throws IOException, InterruptedException {
+        UpSettings given = flags.settings();
         var closer = new Closer();
         try (var progress = new StartupProgress(progressTo, systemd, "making keys")) {
             // The schemas load in parallel with key generation and the start of the store.
@@ -138,6 +101,7 @@ public final class UpCommand implements CommandRunner.Command {
             UpSettings settings = token.isPresent() ? inMemory(given, token.get(), closer) : given;
             List<String> peers = claim(settings, closer);
             FirstStart first = closer.add(FirstStart.in(settings.data(), !peers.isEmpty()));
+            boolean newKeys = Files.notExists(settings.data().keys().resolve("ca.crt"));
             var generated = new UpKeys(settings, settings.inMemory());
             UpCertificates keys = generated.certificates();
             // Before the store, which finds no quorum with certificates of the wrong year.
@@ -150,47 +114,74 @@ public final class UpCommand implements CommandRunner.Command {
                 UpWorkers.requireObjects(settings.data(), store);
             }
             store.embedded().ifPresent(member -> watch(member, systemd, closer));
-            // Requests use the routes until the gateway is closed.
-            Closer afterGateway = closer.add(new Closer());
-
-            progress.stage("starting the gateway");
-            var gateway = GatewayServer.open(gateway(settings, generated, store), schemas.join());
-            first.watch(closer.add(gateway));
-            int port = gateway.address().getPort();
             var machine =
                     new MachineContext(
-                            settings,
-                            port,
+                            flags.with(settings),
+                            settings.gatewayPort(),
                             generated,
+                            new SettingsTrial(keys),
                             store::connect,
+                            Optional::empty,
                             Clock.systemUTC(),
                             new SecureRandom());
-            gateway.add(afterGateway.add(new ClusterRoutes(machine)).routes());
-            var endpoints = new UpEndpoints(String.join(",", store.urls()), url(settings, port));
-
-            owner.accept(closer);
-            Optional<JoinCredentials> join = Optional.empty();
-            if (settings.follows()) {
-                closer.add(new GatewayRestarter(gateway, store.embedded().orElseThrow())).serve();
-            } else if (settings.workers().isPresent()) {
-                join = Optional.of(UpWorkers.serve(gateway, settings, keys));
-            } else {
-                serve(gateway, settings, progress);
+            if (new ClusterCatchUp(machine, newKeys, progress::stage).run()
+                    == ClusterCatchUp.Outcome.START_AGAIN) {
+                closer.close();
+                return false;
             }
+            // Requests use the routes until the gateway is closed.
+            Closer afterGateway = closer.add(new Closer());
+            progress.stage("starting the gateway");
+            var gateway = GatewayServer.open(generated.gateway(store), schemas.join());
+            first.watch(closer.add(gateway));
+            int port = gateway.address().getPort();
+            var routes =
+                    afterGateway.add(new ClusterRoutes(machine.with(port, gateway::encryption)));
+            gateway.add(routes.routes());
+            gateway.addCheck(new HealthCheck("encryption-keys", routes::fault));
+            var endpoints = new UpEndpoints(String.join(",", store.urls()), url(settings, port));
+            owner.accept(closer, settings.gateway().serving().shutdown().longest());
+            Optional<JoinCredentials> join =
+                    serveAny(gateway, settings, store, keys, progress, closer);
             ArchivedManifest.publish(settings, store, closer);
             writeCurlConfig(settings, keys);
             // Scripts take a new kubeconfig as the sign that requests are served.
             endpoints.writeTo(settings.data());
             generated.publish(
-                    new Kubeconfig(endpoints.gateway(), keys.authority(), keys.admin(), token));
+                    new Kubeconfig(
+                            endpoints.gateway(),
+                            generated.serverName(),
+                            keys.authority(),
+                            keys.admin(),
+                            token));
             out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
             WarmUp.startIfEnabled(schemas.join(), join.isPresent(), closer);
+            return true;
         } catch (IOException | InterruptedException | RuntimeException e) {
             closer.close();
             throw e;
         }
+    }
+
+    /// @return the credentials with which real nodes join, if there may be any
+    private static Optional<JoinCredentials> serveAny(
+            GatewayServer gateway,
+            UpSettings settings,
+            UpStore store,
+            UpCertificates keys,
+            StartupProgress progress,
+            Closer closer)
+            throws IOException, InterruptedException {
+        if (settings.follows()) {
+            closer.add(new GatewayRestarter(gateway, store.embedded().orElseThrow())).serve();
+        } else if (settings.workers().isPresent()) {
+            return Optional.of(UpWorkers.serve(gateway, settings, keys));
+        } else {
+            serve(gateway, settings, progress);
+        }
+        return Optional.empty();
     }
 
     private void watch(StoreServer member, SystemdNotifier systemd, Closer closer) {
@@ -271,40 +262,5 @@ public final class UpCommand implements CommandRunner.Command {
         Path tokens = directory.data().resolve("tokens.csv");
         token.writeTo(tokens, settings.tokens());
         return settings.in(directory.data(), tokens);
-    }
-
-    static ServerSettings gateway(UpSettings settings, UpKeys generated, UpStore store)
-            throws IOException {
-        UpCertificates keys = generated.certificates();
-        boolean signs = settings.cluster().isPresent() || settings.workers().isPresent();
-        return new ServerSettings(
-                new InetSocketAddress(settings.gateway().host(), settings.gatewayPort()),
-                store.access(),
-                keys.server(),
-                new TrustSettings(
-                        Optional.of(generated.clientAuthorities(signs)),
-                        settings.tokens(),
-                        TokenKeyFiles.of(keys.serviceAccounts()),
-                        Optional.of(keys.authority()),
-                        Optional.of(generated.proxy().settings())),
-                settings.controllers(),
-                settings.api(),
-                KubeletSettings.ofCluster(() -> UpCertificates.kubeletClient(generated.folder())),
-                StorageSettings.of(encryption(settings), settings.gateway().history()),
-                ServingSettings.standardWith(settings.gateway().browsers()),
-                settings.gateway().audit());
-    }
-
-    /// A generated key stays in use without the flag, because its secrets could not be read
-    /// otherwise.
-    private static EncryptionSettings encryption(UpSettings settings) {
-        EncryptionSettings given = settings.gateway().encryption();
-        Path generated = settings.data().encryption();
-        if (settings.gateway().makesKey()) {
-            GeneratedKeyFile.createIfAbsent(generated);
-        }
-        return given.file().isEmpty() && Files.exists(generated)
-                ? new EncryptionSettings(Optional.of(generated), true)
-                : given;
     }
 }

@@ -106,9 +106,7 @@ final class WarmUp implements AutoCloseable {
         GatewayServer gateway =
                 closer.add(
                         GatewayServer.open(
-                                UpCommand.gateway(
-                                        settings, generated, UpStore.of(store, settings, keys)),
-                                schemas));
+                                generated.gateway(UpStore.of(store, settings, keys)), schemas));
         if (workers) {
             UpWorkers.serve(gateway, settings, keys);
         } else {
@@ -116,12 +114,13 @@ final class WarmUp implements AutoCloseable {
         }
         String server = "https://" + settings.host() + ":" + gateway.address().getPort();
         var protobuf = new ProtobufWriter(schemas.builtIn());
-        var admin = new WarmUpClient(server, folder, keys.admin(), protobuf);
+        var admin = new WarmUpClient(server, "", folder, keys.admin(), protobuf);
         if (!workers) {
             return new WarmUpPods(admin)::round;
         }
         IdentityFiles node = folder.identity("node", WarmUpRollouts.KUBELET);
-        return new WarmUpRollouts(admin, new WarmUpClient(server, folder, node, protobuf))::round;
+        return new WarmUpRollouts(admin, new WarmUpClient(server, "", folder, node, protobuf))
+                ::round;
     }
 
     private static UpSettings settings(Path directory, boolean workers) {

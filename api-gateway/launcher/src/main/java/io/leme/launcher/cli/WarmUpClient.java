@@ -45,14 +45,20 @@ final class WarmUpClient {
         void run(int number) throws IOException, InterruptedException;
     }
 
-    WarmUpClient(String server, PkiDirectory keys, IdentityFiles user, ProtobufWriter protobuf) {
+    /// @param serverName for TLS; empty for the host
+    WarmUpClient(
+            String server,
+            String serverName,
+            PkiDirectory keys,
+            IdentityFiles user,
+            ProtobufWriter protobuf) {
         this.server = server;
         this.protobuf = protobuf;
         this.options =
                 new DialOptions(
                         Optional.of(List.of(keys.authorityFiles().read().certificate())),
                         Optional.of(user.read()),
-                        "",
+                        serverName,
                         Optional.empty(),
                         Optional.empty(),
                         true);

@@ -72,7 +72,7 @@ public final class GatewayCommands {
     private static final String OF_UP =
             """
             The first start creates certificates and a kubeconfig in the data directory.
-            Port 0 selects a free port.
+            Port 0 selects a free port. Flags of 'leme gateway' and 'leme store' work too.
             $ leme up
             $ leme up --members 3
             $ leme up --join https://10.0.0.1:6443 --token TOKEN
@@ -81,9 +81,10 @@ public final class GatewayCommands {
             $ leme up --from s3://backups/prod --at 14:05
             $ leme up --follow https://10.0.0.1:2379 --follow-cacert ca.crt
             * --data-dir DIR  Directory for all data (default: ./leme-data).
+            * --config FILE  YAML file with flags, such as 'event-ttl: 2h'. What is removed from it ends.
             * --bind-address --listen HOST = 127.0.0.1  Address to listen on; 0.0.0.0 for all.
             * --client-port PORT = 2379  Port of the store for etcd clients.
-            * --peer-port PORT = 2380  Port of the store for peers.
+            --peer-port PORT = 2380  Port of the store for peers.
             --console = true  Serve the web console, and print a one-time administrator link.
             --history-retention DURATION,SIZE  Object history to keep; 0 is none (default:
                 24h,1GiB; in memory 1h,64MiB; for a backup 1GiB).
@@ -107,6 +108,14 @@ public final class GatewayCommands {
             --moved-peers NAME=ADDRESS,...  With --moved, the new addresses of other machines.
             --force-new-cluster  After a majority of the machines is lost for good, go on with this
                 one alone. Writes that never reached it are lost.
+            --local-settings  For this start, ignore the settings of 'leme settings'.
+            --accept-older-keys  Start although the data was last served with newer CAs or
+                encryption keys than this directory has.
+            # Own certificates
+            --tls-cert-file FILE  Certificate for the clients that ask for one of its DNS names.
+                All others, such as pods and machines, get the generated one.
+            --client-ca-file FILE  CAs that verify client certificates, beside the generated ones.
+            --service-account-key-file FILE  Keys that verify tokens, beside the generated one.
             # Real nodes (experimental)
             * --workers  Also run controllers and a scheduler, install kube-proxy and CoreDNS, and
                 print a 'kubeadm join' command. The Kubernetes API then listens on all addresses
@@ -298,21 +307,23 @@ public final class GatewayCommands {
                 to kubelets, webhooks and aggregated API servers.
             """;
 
-    public static final CommandSpec UP =
-            new CommandSpec(
-                    "up",
-                    "Start a store and a Kubernetes API server in one process",
-                    OF_UP
-                            + StoreCommands.SOURCE
-                            + StoreCommands.TESTING
-                            + StoreCommands.ARCHIVE
-                            + SHARED);
-
     public static final CommandSpec GATEWAY =
             new CommandSpec(
                     "gateway",
                     "Start a Kubernetes API server on an external store",
                     OF_GATEWAY + SHARED);
+
+    public static final CommandSpec UP =
+            new CommandSpec(
+                    "up",
+                    "Start a store and a Kubernetes API server in one process",
+                    UpFlags.after(
+                            OF_UP
+                                    + StoreCommands.SOURCE
+                                    + StoreCommands.TESTING
+                                    + StoreCommands.ARCHIVE
+                                    + SHARED,
+                            GATEWAY));
 
     public static final CommandSpec ENV =
             new CommandSpec(

@@ -47,7 +47,7 @@ final class ApiOptions {
         return age;
     }
 
-    static ApiSettings.ServiceRouting routing(CommandLine line) {
+    private static ApiSettings.ServiceRouting routing(CommandLine line) {
         return new ApiSettings.ServiceRouting(
                 line.isOn("--enable-aggregator-routing"), line.isOn("--resolve-services-by-dns"));
     }
@@ -73,12 +73,16 @@ final class ApiOptions {
         if (!line.isOn("--anonymous-auth")) {
             return AnonymousAccess.NONE;
         }
-        if (authorization instanceof AuthorizationSettings.ByFlags flags
-                && flags.modes().contains(AuthorizationMode.ALWAYS_ALLOW)) {
+        if (allowsAll(authorization)) {
             line.warn("--anonymous-auth has no effect with the authorization mode AlwaysAllow");
             return AnonymousAccess.HEALTH_AND_VERSION;
         }
         return AnonymousAccess.BY_ROLES;
+    }
+
+    static boolean allowsAll(AuthorizationSettings authorization) {
+        return authorization instanceof AuthorizationSettings.ByFlags flags
+                && flags.modes().contains(AuthorizationMode.ALWAYS_ALLOW);
     }
 
     private static AdmissionSettings admission(CommandLine line) {
@@ -111,23 +115,5 @@ final class ApiOptions {
             line.problem("--controllers names one that needs 'leme up' with --nodes or --workers");
         }
         return BuiltInController.parse(line.list("--controllers"), line.problems());
-    }
-
-    /// The same settings with another advertised address and routing.
-    static ApiSettings advertised(
-            ApiSettings api, Optional<String> address, ApiSettings.ServiceRouting routing) {
-        return new ApiSettings(
-                address,
-                api.services(),
-                api.authorization(),
-                api.anonymous(),
-                api.admission(),
-                api.release(),
-                api.tokens(),
-                api.bootstrapTokens(),
-                api.providers(),
-                routing,
-                api.maxRuleAge(),
-                api.activity());
     }
 }

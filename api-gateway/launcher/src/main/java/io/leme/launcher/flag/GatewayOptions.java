@@ -5,6 +5,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /// Reads the flags of `leme gateway` into its settings.
@@ -38,11 +39,15 @@ final class GatewayOptions {
                 ApiOptions.controllers(line),
                 api,
                 kubelets(line),
-                StoreOptions.storage(line),
-                RequestOptions.settings(line),
+                StoreOptions.storage(line, HistoryOptions.ofGateway(line)),
+                RequestOptions.settings(line, List.of()),
                 AuditOptions.settings(line),
-                line.number("--v") >= DEBUG_VERBOSITY,
+                isDebug(line),
                 line.warnings());
+    }
+
+    static boolean isDebug(CommandLine line) {
+        return line.number("--v") >= DEBUG_VERBOSITY;
     }
 
     private static Path dataDirectory(CommandLine line) {
@@ -76,7 +81,7 @@ final class GatewayOptions {
                 .map(path -> new CertificateDirectory(path.toAbsolutePath().normalize()));
     }
 
-    private static KubeletSettings kubelets(CommandLine line) {
+    static KubeletSettings kubelets(CommandLine line) {
         return new KubeletSettings(
                 FlagChecks.keyPair(line, "--kubelet-client-certificate", "--kubelet-client-key")
                         .map(files -> () -> files),

@@ -20,6 +20,8 @@ import java.util.stream.Stream;
 /// @param members the number of member processes on this machine; empty to keep that of the data
 ///   directory
 /// @param forced whether this member goes on without the others
+/// @param localSettings whether it ignores the settings of the cluster
+/// @param acceptsOlderKeys whether it serves data that had newer keys
 /// @param singleMachineFlag a given flag that rules out other machines
 /// @param flags the given ones that a machine of a cluster remembers
 public record MachineSettings(
@@ -29,6 +31,8 @@ public record MachineSettings(
         Optional<String> loadBalancer,
         OptionalInt members,
         boolean forced,
+        boolean localSettings,
+        boolean acceptsOlderKeys,
         Optional<String> singleMachineFlag,
         SavedFlags flags) {
     private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9.-]{0,62}");
@@ -50,6 +54,8 @@ public record MachineSettings(
                 balancer,
                 members(line),
                 line.isOn("--force-new-cluster"),
+                line.isOn("--local-settings"),
+                line.isOn("--accept-older-keys"),
                 Stream.concat(
                                 Stream.of("--nodes", "--from", "--follow").filter(line::isGiven),
                                 Stream.of("--in-memory", "--simulation-api").filter(line::isOn))
@@ -100,7 +106,8 @@ public record MachineSettings(
                     "--follow",
                     "--name",
                     "--force-new-cluster",
-                    "--listen-metrics-urls");
+                    "--listen-metrics-urls",
+                    "--wal-dir");
         }
         return OptionalInt.of(members);
     }

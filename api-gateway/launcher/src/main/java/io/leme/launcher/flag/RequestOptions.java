@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.Stream;
 
 /// Reads the flags for connections, request limits, shutdown and browsers.
 final class RequestOptions {
@@ -24,9 +25,12 @@ final class RequestOptions {
 
     private RequestOptions() {}
 
-    static ServingSettings settings(CommandLine line) {
-        ConnectionSettings connections = connections(line);
-        for (SniCertificate each : connections.sniCertificates()) {
+    /// @param further certificates, after those of `--tls-sni-cert-key`
+    static ServingSettings settings(CommandLine line, List<SniCertificate> further) {
+        List<SniCertificate> named = TlsOptions.sniCertificates(line);
+        ConnectionSettings connections =
+                connections(line, Stream.concat(named.stream(), further.stream()).toList());
+        for (SniCertificate each : named) {
             for (Path file : List.of(each.files().certificate(), each.files().key())) {
                 var _ = FlagChecks.file(line, "--tls-sni-cert-key", Optional.of(file));
             }
@@ -114,11 +118,11 @@ final class RequestOptions {
                 limits.timeout());
     }
 
-    private static ConnectionSettings connections(CommandLine line) {
+    private static ConnectionSettings connections(CommandLine line, List<SniCertificate> named) {
         int streams = line.count("--http2-max-streams-per-connection");
         return new ConnectionSettings(
                 TlsOptions.policy(line),
-                TlsOptions.sniCertificates(line),
+                named,
                 streams == 0 ? ConnectionSettings.STANDARD.maxStreams() : streams,
                 goawayChance(line),
                 line.isOn("--permit-port-sharing"),

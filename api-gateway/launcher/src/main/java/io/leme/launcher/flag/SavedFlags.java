@@ -1,6 +1,8 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.FlagSpec;
+import io.leme.common.digest.Digests;
 import io.leme.common.syntax.GoBoolean;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,10 +10,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// The flags that a machine with peers or real nodes remembers, so that a start without them
 /// changes nothing.
@@ -24,16 +27,25 @@ public record SavedFlags(
         Map<String, List<String>> own,
         Map<String, List<String>> shared,
         Map<String, String> files) {
-    private static final Logger LOG = LoggerFactory.getLogger(SavedFlags.class);
-    private static final Set<String> OWN =
+
+    private static final Set<String> IDENTITY =
             Set.of(
                     "--name",
+                    "--config",
                     "--bind-address",
                     "--advertise-address",
                     "--secure-port",
                     "--client-port",
                     "--peer-port",
-                    "--listen-metrics-urls");
+                    "--wal-dir");
+
+    private static final Set<String> OWN =
+            Set.of(
+                    "--listen-metrics-urls",
+                    "--advertise-port",
+                    "--tls-sni-cert-key",
+                    "--distributed-tracing-instance-id");
+
     private static final Set<String> FOR_ONE_START =
             Set.of(
                     "--data-dir",
@@ -45,6 +57,9 @@ public record SavedFlags(
                     "--moved",
                     "--moved-peers",
                     "--read-only",
+                    "--local-settings",
+                    "--accept-older-keys",
+                    "--v",
                     "--exit-on-stdin-close");
 
     private static final Set<String> OF_WORKERS =
@@ -59,7 +74,7 @@ public record SavedFlags(
     public static SavedFlags of(CommandLine line) {
         var saved = new SavedFlags(new TreeMap<>(), new TreeMap<>(), new TreeMap<>());
         for (String flag : line.given()) {
-            if (OWN.contains(flag)) {
+            if (isIdentity(flag) || OWN.contains(flag)) {
                 saved.own.put(flag, line.all(flag));
             } else if (!FOR_ONE_START.contains(flag)) {
                 saved.addShared(flag, line);
@@ -69,7 +84,7 @@ public record SavedFlags(
     }
 
     private void addShared(String flag, CommandLine line) {
-        if (line.flag(flag).valueName().equals("FILE") && !flag.equals("--audit-log-path")) {
+        if (namesFile(line.flag(flag))) {
             Path root = UpDataDirectory.of(line).root();
             line.path(flag)
                     .map(file -> file.toAbsolutePath().normalize())
@@ -93,9 +108,7 @@ public record SavedFlags(
             all.keySet().removeAll(OF_WORKERS);
         }
         line.given().forEach(all::remove);
-        if (!all.isEmpty()) {
-            LOG.info("Using {} as at the last start", String.join(", ", all.keySet()));
-        }
+
         all.forEach((flag, values) -> {
             if (line.declares(flag)) {
                 line.assume(flag, values);
@@ -103,11 +116,57 @@ public record SavedFlags(
                 line.problem("the cluster runs with " + flag + ", which needs a later release");
             }
         });
-        // Where there is a default, an empty value can have a meaning of its own.
-        line.given().stream()
-                .filter(flag ->
-                        line.text(flag).isEmpty() && line.flag(flag).defaultValue().isEmpty())
-                .forEach(line::forget);
+        line.given().stream().filter(flag -> unsets(line, flag)).forEach(line::forget);
+    }
+
+    /// Where there is a default, an empty value can have a meaning of its own.
+    public static boolean unsets(CommandLine line, String flag) {
+        return line.text(flag).isEmpty() && line.flag(flag).defaultValue().isEmpty();
+    }
+
+    /// Whether a flag says who or where a machine is, and so is remembered also beside a file.
+    public static boolean isIdentity(String flag) {
+        return IDENTITY.contains(flag);
+    }
+
+    /// Whether all machines have to agree on a flag.
+    public static boolean isShared(String flag) {
+        return !isIdentity(flag) && !OWN.contains(flag) && !FOR_ONE_START.contains(flag);
+    }
+
+    /// Whether a flag names a file that is read.
+    public static boolean namesFile(FlagSpec flag) {
+        return flag.valueName().equals("FILE") && !flag.name().equals("--audit-log-path");
+    }
+
+    public SavedFlags only(Predicate<String> keep) {
+        var kept = new SavedFlags(new TreeMap<>(own), new TreeMap<>(shared), new TreeMap<>(files));
+        Stream.of(kept.own, kept.shared, kept.files)
+                .forEach(each -> each.keySet().removeIf(keep.negate()));
+        return kept;
+    }
+
+    /// A digest of each shared value and file, by flag.
+    public Map<String, String> digests(UpDataDirectory data) throws IOException {
+        Map<String, String> digests = new TreeMap<>();
+        shared.forEach(
+                (flag, values) -> digests.put(flag, Digests.sha256Hex(String.join(",", values))));
+        for (Map.Entry<String, String> each : files.entrySet()) {
+            Path file = data.root().resolve(each.getValue());
+            if (Files.isRegularFile(file)) {
+                digests.put(each.getKey(), Digests.sha256Hex(Files.readAllBytes(file)));
+            }
+        }
+        return digests;
+    }
+
+    /// The flags in which two results of [#digests] differ.
+    public static List<String> differences(Map<String, String> one, Map<String, String> other) {
+        return Stream.concat(one.keySet().stream(), other.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(flag -> !Objects.equals(one.get(flag), other.get(flag)))
+                .toList();
     }
 
     public SavedFlags withShared(String flag, String value) {

@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.machinery.meta.GroupResource;
@@ -41,7 +42,7 @@ final class StoreOptions {
                 prefix(line));
     }
 
-    static StorageSettings storage(CommandLine line) {
+    static StorageSettings storage(CommandLine line, HistoryRetention history) {
         String mediaType = line.text("--storage-media-type");
         if (!mediaType.equals(JSON) && !mediaType.equals(PROTOBUF)) {
             line.problem(
@@ -56,7 +57,7 @@ final class StoreOptions {
                         line.period("--event-ttl"),
                         Duration.ofSeconds(line.count("--lease-reuse-duration-seconds")),
                         line.period("--etcd-compaction-interval"),
-                        HistoryOptions.ofGateway(line));
+                        history);
         if (settings.history().isOn() && settings.compactionInterval().isZero()) {
             line.warn(
                     "--history-retention is not enforced, because"
@@ -107,7 +108,7 @@ final class StoreOptions {
         return bare.isEmpty() ? "" : "/" + bare;
     }
 
-    static EncryptionSettings encryption(CommandLine line) {
+    private static EncryptionSettings encryption(CommandLine line) {
         Optional<Path> file = FlagChecks.file(line, "--encryption-provider-config");
         boolean reloads = line.isOn("--encryption-provider-config-automatic-reload");
         if (reloads && file.isEmpty()) {

@@ -2,17 +2,14 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.controllers.config.WorkerSettings;
-import io.leme.gateway.config.Activity;
-import io.leme.gateway.config.ApiSettings;
-import io.leme.gateway.config.BrowserSettings;
-import io.leme.gateway.config.EncryptionSettings;
+import io.leme.launcher.command.UpFlags;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Reads the flags of `leme up` into its settings.
 final class UpOptions {
@@ -20,6 +17,12 @@ final class UpOptions {
     private UpOptions() {}
 
     static UpSettings settings(CommandLine line) {
+        for (String flag : line.given()) {
+            UpFlags.whyOwned(flag)
+                    .ifPresent(why ->
+                            line.problem(
+                                    line.nameOf(flag) + " is not for 'leme up', because " + why));
+        }
         Optional<Path> directory = line.path("--data-dir");
         boolean inMemory = line.isOn("--in-memory");
         if (inMemory && directory.isPresent()) {
@@ -36,24 +39,13 @@ final class UpOptions {
                 SimulationOptions.settings(line, controllers.contains(BuiltInController.NODE_IPAM));
         Optional<WorkerSettings> workers = WorkerOptions.settings(line);
         checkDirectory(line, data, inMemory);
-        ApiSettings api = api(line, backup || follows, cluster.isPresent());
-        EncryptionSettings encryption = StoreOptions.encryption(line);
-        if (line.isOn("--encrypt-secrets") && encryption.file().isPresent()) {
-            line.problem("--encrypt-secrets and --encryption-provider-config exclude each other");
-        }
         MachineSettings machine = MachineSettings.of(line);
-        Optional<String> address = line.optional("--advertise-address");
-        var gateway =
-                new UpSettings.Gateway(
-                        WorkerOptions.gatewayHost(line),
-                        workers.map(each -> WorkerOptions.api(line, api, each))
-                                .orElseGet(
-                                        () -> ApiOptions.advertised(api, address, api.routing())),
-                        StoreOptions.prefix(line),
-                        encryption,
-                        line.isOn("--encrypt-secrets"),
-                        AuditOptions.settings(line),
-                        line.isOn("--console") ? BrowserSettings.CONSOLE : BrowserSettings.NONE,
+        Optional<String> address =
+                workers.map(WorkerSettings::address).or(() -> line.optional("--advertise-address"));
+        UpSettings.Gateway gateway =
+                UpGatewayOptions.settings(
+                        line,
+                        UpGatewayOptions.api(line, backup || follows, cluster.isPresent(), address),
                         follows
                                 ? HistoryOptions.ofFollower(line, inMemory)
                                 : HistoryOptions.ofUp(line, inMemory, backup));
@@ -129,31 +121,17 @@ final class UpOptions {
         return true;
     }
 
-    /// @param backup whether the store holds a backup or a live copy of another cluster
-    private static ApiSettings api(CommandLine line, boolean backup, boolean simulated) {
-        Activity.Upkeep upkeep =
-                backup && !simulated ? Activity.Upkeep.NONE : Activity.Upkeep.ALWAYS;
-        Activity activity =
-                ApiOptions.activity(line, upkeep, !backup || line.isOn("--call-servers"));
-        if (simulated && !activity.writable()) {
-            line.problem("--read-only and --nodes exclude each other");
-        }
-        if (line.isGiven("--follow")) {
-            activity = new Activity(false, Activity.Upkeep.NONE, activity.callsServers());
-        }
-        ApiSettings.ServiceRouting routing = ApiOptions.routing(line);
-        ApiSettings api =
-                backup ? ApiSettings.ofBackup(routing) : ApiSettings.ofCluster(simulated, routing);
-        return api.with(ReleaseOptions.settings(line), activity);
-    }
-
-    /// The flags for the archive, the source and the metrics, which the store checks.
+    /// The flags that the store checks itself.
     private static List<String> storeFlags(CommandLine line) {
-        return line.given().stream()
-                .filter(flag ->
-                        Stream.of("--archive-", "--follow", "--listen-metrics-urls")
-                                .anyMatch(flag::startsWith))
-                .map(flag -> flag + "=" + line.text(flag))
-                .toList();
+        List<String> flags = new ArrayList<>();
+        for (String flag : line.given()) {
+            if (UpFlags.isOfStore(line.flag(flag))) {
+                line.all(flag).forEach(value -> flags.add(flag + "=" + value));
+            }
+        }
+        if (line.text("--tls-min-version").equals("VersionTLS13")) {
+            flags.add("--tls-min-version=TLS1.3");
+        }
+        return flags;
     }
 }

@@ -6,10 +6,15 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.HistoryRetention;
+import io.leme.gateway.config.KubeletSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.launcher.command.GatewayCommands;
 import io.leme.machinery.meta.BuiltInController;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.simulation.config.SimulationSettings;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,15 +76,38 @@ public record UpSettings(
     /// @param host that it listens on
     /// @param prefix of all keys in the store
     /// @param makesKey whether to generate a key for secrets
+    /// @param kubelets without an identity, the generated one is used
+    /// @param certificate is among the SNI certificates of `serving`
+    /// @param clientAuthority of further client certificates
+    /// @param verifyingKeys of further service account tokens
+    /// @param frontProxy empty for the generated certificate
+    /// @param debug whether to log more
     public record Gateway(
             String host,
             ApiSettings api,
             String prefix,
-            EncryptionSettings encryption,
+            StorageSettings storage,
             boolean makesKey,
             AuditSettings audit,
-            BrowserSettings browsers,
-            HistoryRetention history) {}
+            ServingSettings serving,
+            KubeletSettings kubelets,
+            Optional<IdentityFiles> certificate,
+            Optional<Path> clientAuthority,
+            Optional<Path> verifyingKeys,
+            Optional<FrontProxySettings> frontProxy,
+            boolean debug) {
+        public EncryptionSettings encryption() {
+            return storage.encryption();
+        }
+
+        public HistoryRetention history() {
+            return storage.history();
+        }
+
+        public BrowserSettings browsers() {
+            return serving.browsers();
+        }
+    }
 
     public ApiSettings api() {
         return gateway.api();
@@ -88,6 +116,13 @@ public record UpSettings(
     /// Whether the cluster has real nodes, and this start runs no controllers for them.
     public boolean pausesWorkers() {
         return workers.isEmpty() && data.hasWorkers();
+    }
+
+    /// The file that configures encryption at rest. A generated one stays in use without its flag,
+    /// because its secrets could not be read otherwise. It may appear while the gateway runs.
+    public EncryptionSettings encryption() {
+        EncryptionSettings given = gateway.encryption();
+        return given.file().isPresent() ? given : EncryptionSettings.generated(data.encryption());
     }
 
     /// The URL at which other machines reach a port of this one.

@@ -2,8 +2,7 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.controllers.config.WorkerSettings;
-import io.leme.gateway.config.ApiSettings;
-import io.leme.gateway.config.ServiceSettings;
+import io.leme.gateway.kind.network.allocation.AddressRange;
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
 import io.leme.machinery.meta.format.NameRules;
@@ -23,6 +22,7 @@ final class WorkerOptions {
     private static final String NO_FORCED_DETACH = "--disable-force-detach-on-timeout";
     private static final Pattern HOST_AND_PORT = Pattern.compile("([^:]+)(?::([1-9][0-9]{0,4}))?");
     private static final int MAX_PORT = 65_535;
+    private static final int MAX_SERVICE_PREFIX = 28;
     private static final Pattern REPOSITORY =
             Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9.-]*(:[0-9]+)?(/[a-z0-9][a-z0-9._-]*)*");
 
@@ -55,6 +55,7 @@ final class WorkerOptions {
                         address(line),
                         endpoint(line),
                         clusterCidr(line),
+                        dnsAddress(line),
                         repository,
                         ttl,
                         line.isOn(NO_FORCED_DETACH)));
@@ -81,11 +82,21 @@ final class WorkerOptions {
         String text =
                 line.isGiven("--cluster-cidr") ? line.text("--cluster-cidr") : DEFAULT_CLUSTER_CIDR;
         Optional<IpNetwork> pods = SimulationOptions.clusterCidr(text, 0, line);
-        IpNetwork services = ServiceSettings.STANDARD.network();
+        IpNetwork services = ServiceOptions.settings(line).network();
         if (pods.filter(each -> each.contains(services) || services.contains(each)).isPresent()) {
             line.problem("--cluster-cidr", "overlaps the network of services, " + services);
         }
         return pods;
+    }
+
+    /// The tenth address of the services, as in kubeadm.
+    private static String dnsAddress(CommandLine line) {
+        IpNetwork services = ServiceOptions.settings(line).network();
+        if (services.address().family() != 4 || services.prefixLength() > MAX_SERVICE_PREFIX) {
+            line.problem("--workers needs a first --service-cluster-ip-range of IPv4, from /28 up");
+            return "";
+        }
+        return new AddressRange(services).address(9).toString();
     }
 
     private static String address(CommandLine line) {
@@ -127,13 +138,5 @@ final class WorkerOptions {
         return line.isOn("--workers") && !line.isGiven("--bind-address")
                 ? "0.0.0.0"
                 : line.text("--bind-address");
-    }
-
-    /// Services are called at their endpoints, because this machine may have no kube-proxy.
-    static ApiSettings api(CommandLine line, ApiSettings api, WorkerSettings workers) {
-        boolean endpoints =
-                api.routing().endpoints() || !line.isGiven("--enable-aggregator-routing");
-        var routing = new ApiSettings.ServiceRouting(endpoints, api.routing().dnsFirst());
-        return ApiOptions.advertised(api, Optional.of(workers.address()), routing);
     }
 }

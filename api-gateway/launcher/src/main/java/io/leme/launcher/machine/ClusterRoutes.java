@@ -68,7 +68,7 @@ public final class ClusterRoutes implements AutoCloseable {
 
     public ClusterRoutes(MachineContext context) throws IOException {
         this.context = context;
-        if (isWritable() && new MachineFiles(context.settings().data()).key().isPresent()) {
+        if (context.isWritable() && new MachineFiles(context.settings().data()).key().isPresent()) {
             var _ = local();
         }
     }
@@ -77,14 +77,24 @@ public final class ClusterRoutes implements AutoCloseable {
         return new ProgramRoutes(
                 Map.of(
                         "/leme/cluster/status",
-                                handler("GET", _ -> report().with(LastBackup.read(context))),
-                        "/leme/cluster/invitations", forAdministrators(this::invite),
-                        "/leme/cluster/removals", forAdministrators(this::remove),
-                        "/leme/cluster/kubeconfigs", forAdministrators(this::kubeconfig),
+                        handler("GET", _ -> report().with(LastBackup.read(context))),
+                        "/leme/cluster/invitations",
+                        forAdministrators(this::invite),
+                        "/leme/cluster/removals",
+                        forAdministrators(this::remove),
+                        "/leme/cluster/settings",
+                        forAdministrators(exchange ->
+                                settings().apply(body(exchange, SettingsChange.Request.class))),
+                        "/leme/cluster/settings/show",
+                        forAdministrators(_ -> settings().show()),
+                        "/leme/cluster/encryption/rotate",
+                        forAdministrators(this::rotate),
+                        "/leme/cluster/kubeconfigs",
+                        forAdministrators(this::kubeconfig),
                         "/leme/cluster/ca/replace",
-                                forAdministrators(_ -> advanceTo(Phase.NEW_KEYS_SIGN)),
+                        forAdministrators(_ -> advanceTo(Phase.NEW_KEYS_SIGN)),
                         "/leme/cluster/ca/finish",
-                                forAdministrators(_ -> advanceTo(Phase.NO_REPLACEMENT))),
+                        forAdministrators(_ -> advanceTo(Phase.NO_REPLACEMENT))),
                 Map.of(
                         JoinProtocol.GREETING, handler("GET", _ -> greeting()),
                         JoinProtocol.CHECK,
@@ -105,7 +115,11 @@ public final class ClusterRoutes implements AutoCloseable {
                 context.hasLocalMembers(),
                 local.map(LocalMachine::known).orElse(ClusterRecord.EMPTY),
                 local.map(each -> each.keys().phase()).orElse(Phase.NO_REPLACEMENT),
-                local.map(LocalMachine::findings).orElse(List.of()));
+                local.map(LocalMachine::findings)
+                        .orElseGet(() ->
+                                SharedFindings.remembered(
+                                        context.settings().machine().name(),
+                                        List.copyOf(context.start().remembered()))));
     }
 
     private Record greeting() {
@@ -125,6 +139,19 @@ public final class ClusterRoutes implements AutoCloseable {
         Removal removal = body(exchange, Removal.class);
         admissions().remove(removal.name());
         return removal;
+    }
+
+    /// Why this machine is not ready, although its gateway could serve.
+    public Optional<String> fault() {
+        return local.flatMap(each -> each.shared().fault());
+    }
+
+    private SettingsChange settings() throws IOException {
+        return new SettingsChange(context, local());
+    }
+
+    private Record rotate(Exchange exchange) throws IOException {
+        return local().rotation().advance(body(exchange, KeyRotation.Request.class));
     }
 
     private Record advanceTo(Phase goal) throws IOException {
@@ -166,7 +193,7 @@ public final class ClusterRoutes implements AutoCloseable {
                         throw ApiErrors.of(
                                 StatusReason.UNSUPPORTED_MEDIA_TYPE, "the body must be JSON");
                     }
-                    if (!isWritable()) {
+                    if (!context.isWritable()) {
                         throw Admissions.conflict("this gateway is read-only");
                     }
                     return route.answer(exchange);
@@ -209,10 +236,6 @@ public final class ClusterRoutes implements AutoCloseable {
             local = Optional.of(closer.add(new LocalMachine(context)));
         }
         return local.orElseThrow();
-    }
-
-    private boolean isWritable() {
-        return context.settings().api().activity().writable();
     }
 
     private static Handler handler(String method, Route route) {

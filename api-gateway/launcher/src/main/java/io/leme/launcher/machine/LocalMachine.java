@@ -8,25 +8,18 @@ import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.client.maintenance.Member;
-import io.leme.common.digest.Digests;
 import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.flag.MachineSettings;
-import io.leme.launcher.flag.SavedFlags;
-import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.launcher.machine.ClusterRecord.Offer;
 import io.leme.launcher.machine.ClusterRecord.Report;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +42,8 @@ final class LocalMachine implements AutoCloseable {
     private final boolean behindNat;
     private final Closer closer = new Closer();
     private final LemeClient client;
+    private final SharedState shared;
+    private final KeyRotation rotation;
     private volatile ClusterKeys keys;
     private volatile Report report;
     private volatile ClusterRecord known = ClusterRecord.EMPTY;
@@ -65,17 +60,29 @@ final class LocalMachine implements AutoCloseable {
         this.files = new MachineFiles(context.settings().data());
         this.behindNat = !PeerPorts.isLocal(context.peerUrl());
         this.keys = context.keys().shared();
-        this.report = new Report(context.gatewayUrl(), keys.generation(), settingDigests());
-        this.key = files.key().orElseGet(MachineKey::create);
-        if (files.key().isEmpty()) {
-            files.save(key);
-        }
+        this.key = files.ensureKey();
         this.client = closer.add(context.store().get());
+        this.shared = new SharedState(context, client, key.publicKey());
+        this.rotation = new KeyRotation(context, this, client);
+        this.report = new Report(context.gatewayUrl(), keys.generation(), shared.digests());
         closer.add(PeriodicTask.start("cluster", ROUND, this::round));
     }
 
     ClusterKeys keys() {
         return keys;
+    }
+
+    SharedState shared() {
+        return shared;
+    }
+
+    KeyRotation rotation() {
+        return rotation;
+    }
+
+    long storeBytes() {
+        var maintenance = client.maintenance();
+        return maintenance.status(maintenance.endpoints().getFirst()).size().totalBytes();
     }
 
     /// The record as it was read last, which needs no quorum.
@@ -85,7 +92,9 @@ final class LocalMachine implements AutoCloseable {
 
     /// What needs attention, beyond what the record shows.
     List<MachinesReport.Finding> findings() {
-        return List.of();
+        List<MachineFacts> facts = shared.facts();
+        return SharedFindings.of(
+                facts, facts.size() == known.machines().size(), shared.isRotating());
     }
 
     List<Member> members() {
@@ -119,13 +128,7 @@ final class LocalMachine implements AutoCloseable {
     ClusterRecord update(Change change) throws IOException {
         for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
             Optional<KeyValue> stored = client.kv().get(RECORD).first();
-            ClusterRecord old =
-                    stored.isEmpty()
-                            ? ClusterRecord.EMPTY
-                            : RecordJson.read(
-                                    stored.get().value().toUtf8(),
-                                    ClusterRecord.class,
-                                    RECORD.toUtf8());
+            ClusterRecord old = parse(stored);
             // After the record, so that every machine that had started by then is listed.
             ClusterRecord next = change.apply(withSelf(old, members()));
             if (next.equals(old) || swap(stored.map(KeyValue::modRevision).orElse(0L), next)) {
@@ -134,6 +137,26 @@ final class LocalMachine implements AutoCloseable {
             }
         }
         throw new IOException("other machines keep changing the cluster's record; try again");
+    }
+
+    /// The record as it is, without this machine's changes.
+    static ClusterRecord stored(LemeClient client) throws IOException {
+        return parse(client.kv().get(RECORD).first());
+    }
+
+    private static ClusterRecord parse(Optional<KeyValue> stored) throws IOException {
+        return stored.isEmpty()
+                ? ClusterRecord.EMPTY
+                : RecordJson.read(
+                        stored.get().value().toUtf8(), ClusterRecord.class, RECORD.toUtf8());
+    }
+
+    static ClusterKeys install(MachineContext context, MachineKey key, Offer offer)
+            throws IOException {
+        var next = RecordJson.read(key.open(offer.sealed()), ClusterKeys.class, "an offer of keys");
+        context.keys().replace(() -> new MachineFiles(context.settings().data()).install(next));
+        LOG.info("Installed the cluster's {}", next);
+        return next;
     }
 
     private boolean swap(long revision, ClusterRecord next) throws IOException {
@@ -179,17 +202,12 @@ final class LocalMachine implements AutoCloseable {
     private void round() throws IOException {
         roundsToReload = Math.max(0, roundsToReload - 1);
         long used = roundsToReload == 0 ? keys.generation() : report.keyGeneration();
-        report = new Report(context.gatewayUrl(), used, settingDigests());
+        report = new Report(context.gatewayUrl(), used, shared.digests());
         try {
             Offer offer = offerIn(read());
             if (offer.generation() > keys.generation()) {
-                var next =
-                        RecordJson.read(
-                                key.open(offer.sealed()), ClusterKeys.class, "an offer of keys");
-                context.keys().replace(() -> files.install(next));
-                keys = next;
+                keys = install(context, key, offer);
                 roundsToReload = RELOAD_ROUNDS;
-                LOG.info("Installed the cluster's {}", next);
             }
             List<Member> members = members();
             remember(members.stream().flatMap(each -> each.peerUrls().stream()).toList());
@@ -198,6 +216,7 @@ final class LocalMachine implements AutoCloseable {
                         members.stream().flatMap(each -> each.clientUrls().stream()).toList());
                 savedMembers = members;
             }
+            shared.round(keys, known);
         } catch (StoreException unavailable) {
             // The member and the gateway report an outage.
             LOG.debug("The cluster's record can't be read", unavailable);
@@ -224,28 +243,10 @@ final class LocalMachine implements AutoCloseable {
                         // A start that leaves the workers alone must not forget their flags.
                         old.filter(_ -> context.settings().pausesWorkers())
                                 .map(MachineFiles.Saved::flags)
-                                .orElse(machine.flags()));
+                                .orElse(context.start().toRemember()));
         if (!old.equals(Optional.of(next))) {
             files.save(next);
         }
-    }
-
-    private Map<String, String> settingDigests() throws IOException {
-        UpDataDirectory data = context.settings().data();
-        SavedFlags flags = context.settings().machine().flags();
-        Map<String, String> digests = new TreeMap<>();
-        flags.shared()
-                .forEach((flag, values) ->
-                        digests.put(flag, Digests.sha256Hex(String.join(",", values))));
-        Map<String, String> paths = new TreeMap<>(flags.files());
-        paths.put("pki/encryption.yaml", data.encryption().toString());
-        for (Map.Entry<String, String> path : paths.entrySet()) {
-            Path file = data.root().resolve(path.getValue());
-            if (Files.isRegularFile(file)) {
-                digests.put(path.getKey(), Digests.sha256Hex(Files.readAllBytes(file)));
-            }
-        }
-        return digests;
     }
 
     @Override

@@ -1,6 +1,9 @@
 package io.leme.launcher.machine;
 
 import io.leme.client.LemeClient;
+import io.leme.gateway.encryption.Encryption;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClusterKeys;
@@ -18,11 +21,14 @@ import java.util.function.Supplier;
 ///
 /// @param gatewayPort the one that was opened
 /// @param store opens a client that may write
+/// @param encryption of the gateway; empty until that serves
 public record MachineContext(
-        UpSettings settings,
+        StartFlags start,
         int gatewayPort,
         Keys keys,
+        Checks checks,
         Supplier<LemeClient> store,
+        Supplier<Optional<Encryption>> encryption,
         InstantSource clock,
         SecureRandom random) {
     /// The keys of this machine.
@@ -38,28 +44,51 @@ public record MachineContext(
                 throws IOException;
     }
 
+    /// Both methods throw a [io.leme.gateway.server.StartupException] with what is wrong.
+    public interface Checks {
+        /// Reads the files that settings name, and the flags of the store.
+        void check(UpSettings settings);
+
+        /// Shows that an administrator could work with these flags.
+        void tryOut(SavedFlags shared, UpDataDirectory data);
+    }
+
+    public UpSettings settings() {
+        return start.settings();
+    }
+
+    /// The same, once the gateway has opened its port.
+    public MachineContext with(int port, Supplier<Optional<Encryption>> ofGateway) {
+        return new MachineContext(start, port, keys, checks, store, ofGateway, clock, random);
+    }
+
+    boolean isWritable() {
+        return settings().api().activity().writable();
+    }
+
     String gatewayUrl() {
-        return settings.advertisedUrl(gatewayPort);
+        return settings().advertisedUrl(gatewayPort);
     }
 
     /// That of the load balancer if there is one, or else [#gatewayUrl].
     String clusterUrl() {
-        return settings.machine()
+        return settings()
+                .machine()
                 .loadBalancer()
                 .map(host -> "https://" + (host.contains(":") ? host : host + ":" + gatewayPort))
                 .orElseGet(this::gatewayUrl);
     }
 
     String peerUrl() {
-        return settings.advertisedUrl(settings.peerPort());
+        return settings().advertisedUrl(settings().peerPort());
     }
 
     Path authority() {
-        return settings.data().keys().resolve("ca.crt");
+        return settings().data().keys().resolve("ca.crt");
     }
 
     boolean hasLocalMembers() {
-        return Files.exists(settings.data().members());
+        return Files.exists(settings().data().members());
     }
 
     /// Why no other machine can join.
@@ -67,19 +96,19 @@ public record MachineContext(
         if (hasLocalMembers()) {
             return Optional.of("the members of 'leme up --members' are fixed, and on one machine");
         }
-        if (Files.exists(settings.data().backupMarker())) {
+        if (Files.exists(settings().data().backupMarker())) {
             return Optional.of(
                     "this is a copy from --from; use 'leme snapshot restore --up-data-dir'");
         }
-        Optional<String> flag = settings.machine().singleMachineFlag();
+        Optional<String> flag = settings().machine().singleMachineFlag();
         if (flag.isPresent()) {
             return Optional.of("start 'leme up' again without " + flag.get());
         }
-        if (settings.machine().address().isEmpty()) {
+        if (settings().machine().address().isEmpty()) {
             return Optional.of(
                     "start 'leme up' again with a --bind-address that other machines reach");
         }
-        return settings.peerPort() == 0
+        return settings().peerPort() == 0
                 ? Optional.of("start 'leme up' again with a fixed --peer-port")
                 : Optional.empty();
     }

@@ -2,6 +2,7 @@ package io.leme.launcher.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.digest.Digests;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.machinery.pki.AtomicFiles;
@@ -9,8 +10,12 @@ import io.leme.machinery.pki.ClusterKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The files in `cluster/` of a data directory. Each is durable when it has been written.
 public record MachineFiles(UpDataDirectory data) {
@@ -18,6 +23,9 @@ public record MachineFiles(UpDataDirectory data) {
     private static final String FLAGS = "flags.json";
     private static final String KEY = "machine.key";
     private static final String CLIENT_URLS = "client-urls";
+    private static final String SETTINGS = "settings.json";
+    private static final String SETTINGS_FILES = "settings";
+    private static final String ENCRYPTION = "encryption.json";
     private static final String JOINING = "joining";
     private static final String INCOMING_KEYS = "incoming-keys.json";
 
@@ -42,6 +50,68 @@ public record MachineFiles(UpDataDirectory data) {
         write(MACHINE, RecordJson.write(saved));
     }
 
+    boolean hasJoined() throws IOException {
+        return saved().filter(each -> !each.token().isEmpty()).isPresent();
+    }
+
+    /// The settings of the cluster, with this machine's copies of their files.
+    record Installed(String id, SavedFlags flags) {}
+
+    Optional<Installed> settings() throws IOException {
+        return read(SETTINGS, Installed.class);
+    }
+
+    void save(Installed settings) throws IOException {
+        write(SETTINGS, RecordJson.write(settings));
+    }
+
+    /// Stores the files of settings under their digests, so that none changes while it is in force.
+    SavedFlags stage(SharedSettings.Content settings) {
+        Path folder = data.cluster().resolve(SETTINGS_FILES);
+        AtomicFiles.createFolder(folder);
+        Map<String, String> paths = new TreeMap<>();
+        settings.files()
+                .forEach((flag, content) -> {
+                    Path file =
+                            folder.resolve(
+                                    flag.replaceAll("^-+|[^a-z0-9-]", "")
+                                            + "-"
+                                            + Digests.sha256Hex(content).substring(0, 16));
+                    if (Files.notExists(file)) {
+                        AtomicFiles.writeSecret(file, content);
+                        AtomicFiles.syncFolder(folder);
+                    }
+                    paths.put(flag, data.root().relativize(file).toString());
+                });
+        return new SavedFlags(Map.of(), settings.flags(), paths);
+    }
+
+    /// Deletes the files of settings that are neither in force nor installed, because they may be
+    /// secret.
+    void dropStaged(SavedFlags inForce) throws IOException {
+        Path folder = data.cluster().resolve(SETTINGS_FILES);
+        if (Files.notExists(folder)) {
+            return;
+        }
+        List<String> used = new ArrayList<>(inForce.files().values());
+        settings().ifPresent(installed -> used.addAll(installed.flags().files().values()));
+        try (Stream<Path> staged = Files.list(folder)) {
+            for (Path file : staged.toList()) {
+                if (!used.contains(data.root().relativize(file).toString())) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    Optional<SharedEncryption.Installed> encryption() throws IOException {
+        return read(ENCRYPTION, SharedEncryption.Installed.class);
+    }
+
+    void save(SharedEncryption.Installed encryption) throws IOException {
+        write(ENCRYPTION, RecordJson.write(encryption));
+    }
+
     /// Those of the last start, if this machine has had peers or real nodes.
     public Optional<SavedFlags> flags() throws IOException {
         Optional<SavedFlags> ofMember = saved().map(Saved::flags);
@@ -64,6 +134,13 @@ public record MachineFiles(UpDataDirectory data) {
 
     Optional<MachineKey> key() throws IOException {
         return read(KEY, MachineKey.class);
+    }
+
+    MachineKey ensureKey() throws IOException {
+        if (key().isEmpty()) {
+            save(MachineKey.create());
+        }
+        return key().orElseThrow();
     }
 
     void save(MachineKey key) throws IOException {

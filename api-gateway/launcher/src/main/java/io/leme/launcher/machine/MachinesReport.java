@@ -2,13 +2,13 @@ package io.leme.launcher.machine;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.machinery.pki.ClusterKeys.Phase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -71,7 +71,7 @@ record MachinesReport(
                                                 started.getFirst().name(),
                                                 machine.name(),
                                                 differences(started.getFirst(), machine)),
-                                "Start 'leme up' with the same flags and files on both."));
+                                "Publish the right ones with 'leme settings set', and restart the machines in turn. One that is off gets them when it starts."));
             }
         }
         if (phase != Phase.NO_REPLACEMENT) {
@@ -110,11 +110,7 @@ record MachinesReport(
     }
 
     private static String differences(Machine one, Machine other) {
-        Map<String, String> first = one.report().settings();
-        Map<String, String> second = other.report().settings();
-        return Stream.concat(first.keySet().stream(), second.keySet().stream())
-                .distinct()
-                .filter(name -> !Objects.equals(first.get(name), second.get(name)))
-                .collect(Collectors.joining(", "));
+        return String.join(
+                ", ", SavedFlags.differences(one.report().settings(), other.report().settings()));
     }
 }

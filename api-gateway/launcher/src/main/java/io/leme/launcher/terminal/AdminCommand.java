@@ -119,7 +119,7 @@ final class AdminCommand extends ApiCommand {
                 "Start or remove the machines that are down, and repeat this command.");
     }
 
-    private static ObjectNode post(ClusterConnection api, String path, ObjectNode body) {
+    static ObjectNode post(ClusterConnection api, String path, ObjectNode body) {
         try {
             return api.post(new ApiPath("/leme/cluster/" + path), body);
         } catch (RefusedRequest refused) {

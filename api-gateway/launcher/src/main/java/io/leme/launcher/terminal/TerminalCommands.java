@@ -6,6 +6,7 @@ import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
 import io.leme.launcher.command.AdminCommands;
 import io.leme.launcher.command.ClientCommands;
+import io.leme.launcher.command.SettingsCommands;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.status.StatusCommand;
 import io.leme.launcher.terminal.text.Output;
@@ -34,9 +35,11 @@ public final class TerminalCommands {
                                 "",
                                 "",
                                 "",
-                                Stream.concat(
-                                                ClientCommands.ALL.stream(),
-                                                AdminCommands.ALL.stream())
+                                Stream.of(
+                                                ClientCommands.ALL,
+                                                AdminCommands.ALL,
+                                                SettingsCommands.ALL)
+                                        .flatMap(List::stream)
                                         .toList()),
                         words);
         String typed = line.name(program);
@@ -146,6 +149,12 @@ public final class TerminalCommands {
             case "undo" -> new UndoCommand(line);
             case "top" -> new TopCommand(line);
             case "console" -> new ConsoleCommand(line);
+            case "settings show",
+                    "settings set",
+                    "settings unset",
+                    "settings apply",
+                    "encryption rotate" ->
+                    new SettingsCommand(line);
             default -> new AdminCommand(line);
         };
     }

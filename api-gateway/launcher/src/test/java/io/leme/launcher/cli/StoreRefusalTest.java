@@ -9,6 +9,7 @@ import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
+import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
@@ -67,7 +68,12 @@ class StoreRefusalTest {
                         "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
                         "--peer-port=" + FreePorts.take());
 
-        keys = UpCertificates.prepare(folder, settings.host(), /* hasToken= */ true);
+        keys =
+                UpCertificates.prepare(
+                        folder,
+                        settings.host(),
+                        ServiceSettings.STANDARD.networks(),
+                        /* hasToken= */ true);
         store = EmbeddedStore.start(settings, keys, List.of());
     }
 

@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.config.ServiceSettings;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
@@ -27,7 +28,11 @@ class UpCertificatesTest {
     void podsReachTheGatewayByTheNamesOfItsService() throws Exception {
         assertThat(
                         names(
-                                UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true)
+                                UpCertificates.prepare(
+                                                open(),
+                                                "127.0.0.1",
+                                                ServiceSettings.STANDARD.networks(),
+                                                /* hasToken= */ true)
                                         .server()))
                 .contains(
                         "localhost",
@@ -49,7 +54,12 @@ class UpCertificatesTest {
         String peerBefore = Files.readString(peer.certificate());
         assertThat(names(old)).doesNotContain("kubernetes.default.svc");
 
-        UpCertificates now = UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true);
+        UpCertificates now =
+                UpCertificates.prepare(
+                        open(),
+                        "127.0.0.1",
+                        ServiceSettings.STANDARD.networks(),
+                        /* hasToken= */ true);
 
         assertThat(names(now.server())).contains("kubernetes.default.svc", "10.96.0.1");
         assertThat(Files.readString(folder.resolve("ca.crt"))).isEqualTo(authority);
@@ -58,7 +68,12 @@ class UpCertificatesTest {
         assertThat(Files.readString(now.peer().certificate())).isEqualTo(peerBefore);
 
         String made = Files.readString(now.server().certificate());
-        var _ = UpCertificates.prepare(open(), "127.0.0.1", /* hasToken= */ true);
+        var _ =
+                UpCertificates.prepare(
+                        open(),
+                        "127.0.0.1",
+                        ServiceSettings.STANDARD.networks(),
+                        /* hasToken= */ true);
         assertThat(Files.readString(now.server().certificate())).as("made once").isEqualTo(made);
     }
 
@@ -67,7 +82,12 @@ class UpCertificatesTest {
         var now = new AtomicReference<>(Instant.now());
         PkiDirectory directory = PkiDirectory.open(folder, now::get, new SecureRandom());
         UpCertificates keys =
-                UpCertificates.prepare(directory, "127.0.0.1", /* hasToken= */ true, "192.0.2.1");
+                UpCertificates.prepare(
+                        directory,
+                        "127.0.0.1",
+                        ServiceSettings.STANDARD.networks(),
+                        /* hasToken= */ true,
+                        "192.0.2.1");
         IdentityFiles kubelets = UpCertificates.kubeletClient(directory);
         String tokenKey = Files.readString(keys.serviceAccounts().key());
 

@@ -2,6 +2,7 @@ package io.leme.launcher.flag;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.ServiceSettings;
 import java.util.ArrayList;
 import java.util.List;
@@ -87,7 +88,7 @@ class ServiceOptionsTest {
                         List.of(
                                 "--etcd-servers=http://a:1",
                                 "--etcd-servers-overrides=" + overrides));
-        var _ = StoreOptions.storage(line);
+        var _ = StoreOptions.storage(line, HistoryRetention.OFF);
         problems.addAll(line.problems());
     }
 

@@ -170,7 +170,7 @@ record ControllerStage(
         private KeyFingerprints keys() {
             return new KeyFingerprints(
                     access.authentication().accounts().publicKeys().findValuesAsText("kid"),
-                    storage.encryption().configurationHash());
+                    storage.encryption().configuration().hash());
         }
 
         /// Returns when the stored custom kinds are served.

@@ -7,6 +7,7 @@ import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.controller.flow.FlowConfigController;
+import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
@@ -16,6 +17,7 @@ import io.leme.gateway.http.filter.BrowserHeaders;
 import io.leme.gateway.http.filter.FrontProxyHandler;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
+import io.leme.gateway.http.probe.HealthCheck;
 import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.inprocess.ServedApi;
 import io.leme.gateway.keys.KeyApi;
@@ -360,6 +362,16 @@ public final class GatewayServer implements AutoCloseable {
     /// console.
     public Optional<String> consoleLink(User user) {
         return console.map(each -> each.link(user));
+    }
+
+    /// Adds a check to `/readyz`.
+    public void addCheck(HealthCheck check) {
+        checks.lifecycle().addCheck(check);
+    }
+
+    /// Empty until the gateway serves.
+    public Optional<Encryption> encryption() {
+        return checks.attached().map(api -> api.storage().encryption());
     }
 
     /// Whether the port has ever passed requests on to the API.

@@ -37,9 +37,13 @@ final class ReadinessChecks {
         api = opened;
     }
 
+    Optional<ApiWiring> attached() {
+        return Optional.ofNullable(api);
+    }
+
     /// Removes that component, and returns it.
     Optional<ApiWiring> detach() {
-        Optional<ApiWiring> opened = Optional.ofNullable(api);
+        Optional<ApiWiring> opened = attached();
         api = null;
         return opened;
     }

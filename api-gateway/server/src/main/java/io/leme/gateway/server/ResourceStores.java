@@ -5,6 +5,7 @@ import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.controller.QuotaFences;
+import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
@@ -18,6 +19,7 @@ import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.gateway.storage.route.GatedKeySpace;
 import io.leme.gateway.storage.route.KeyRoutes;
 import io.leme.gateway.storage.route.ReadOnlyKeySpace;
+import io.leme.gateway.storage.route.ValueGuardedKeySpace;
 import io.leme.gateway.storage.route.WindowedKeySpace;
 import io.leme.gateway.telemetry.StoreCallMetrics;
 import io.leme.machinery.meta.GroupResource;
@@ -53,6 +55,7 @@ final class ResourceStores implements ObjectStores {
     private final LongSupplier nanoTime;
     private final ServerSettings settings;
     private final StorageFormat format;
+    private final Encryption encryption;
     private final ReadWindow window;
     private final StoreCallMetrics metrics;
     private final Map<List<String>, EtcdKeySpace> stores = new HashMap<>();
@@ -72,6 +75,7 @@ final class ResourceStores implements ObjectStores {
             ServerSettings settings,
             Map<List<String>, LemeClient> clients,
             StorageFormat format,
+            Encryption encryption,
             ReadWindow window,
             StoreCallMetrics metrics,
             LongSupplier nanoTime) {
@@ -81,6 +85,7 @@ final class ResourceStores implements ObjectStores {
         this.metrics = metrics;
         this.settings = settings;
         this.format = format;
+        this.encryption = encryption;
         clients.forEach(
                 (endpoints, client) -> stores.put(endpoints, new EtcdKeySpace(client, nanoTime)));
         this.main = store(settings.store().endpoints());
@@ -165,6 +170,9 @@ final class ResourceStores implements ObjectStores {
                 resource.equals(EVENTS) && storage.eventTtl().isPositive()
                         ? store.expiring(storage.eventTtl(), storage.leaseReuse())
                         : store;
+        if (storage.encryption().generated()) {
+            keys = new ValueGuardedKeySpace(keys, encryption::guardsOf);
+        }
         return gate.equals(WorkGate.NONE) ? keys : new GatedKeySpace(keys, gate);
     }
 

@@ -90,6 +90,7 @@ record StorageStage(
                         settings,
                         clients,
                         format,
+                        encryption,
                         window,
                         new StoreCallMetrics(context.metrics()),
                         context.nanoTime());

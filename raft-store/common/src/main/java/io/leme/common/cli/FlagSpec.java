@@ -56,6 +56,14 @@ public record FlagSpec(
         return valueName.isEmpty();
     }
 
+    /// The reverse of [#parse], for a flag that only `--help-all` lists.
+    public String declaration() {
+        return (String.join(" ", names) + " " + valueName).strip()
+                + (defaultValue.isEmpty() ? "" : " = " + defaultValue)
+                + "  "
+                + help;
+    }
+
     /// Such as `-o, --output text|json`.
     public String usage() {
         return (String.join(", ", names.subList(0, names.indexOf(name) + 1)) + " " + valueName)

@@ -1,4 +1,4 @@
-package io.leme.launcher;
+package io.leme.launcher.cli;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;

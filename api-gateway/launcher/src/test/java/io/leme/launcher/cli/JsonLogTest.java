@@ -1,4 +1,4 @@
-package io.leme.launcher;
+package io.leme.launcher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,96 @@
+package io.leme.launcher.cli;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.server.GatewayServer;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.MachineContext;
+import io.leme.machinery.codec.ProtobufWriter;
+import io.leme.store.MemoryDirectory;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/// Checks settings before a machine depends on them.
+///
+/// @param keys of this machine
+record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
+    private static final long MAX_SECONDS = 45;
+
+    /// The flags that would reach beyond the trial, or need more than one member.
+    private static final String LEFT_OUT =
+            "--(archive-.*|audit-.*|.*tracing.*|workers|control-plane-endpoint|image-repository|token-ttl"
+                    + "|disable-force-detach-on-timeout|cluster-cidr|controllers|shutdown-.*)";
+
+    @Override
+    public void check(UpSettings settings) {
+        NamedFiles.check(settings);
+        EmbeddedStore.check(settings, keys);
+    }
+
+    /// Starts a second store and gateway in memory, on which an administrator writes.
+    @Override
+    public void tryOut(SavedFlags shared, UpDataDirectory data) {
+        CommandLine line = UpSettings.commandLine(List.of("--data-dir=" + data.root()));
+        shared.only(flag -> !flag.matches(LEFT_OUT)).addTo(line);
+        var trial = new FutureTask<>(() -> run(line));
+        Thread.ofPlatform().daemon().name("settings-trial").start(trial);
+        try {
+            var _ = trial.get(MAX_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException failed) {
+            throw lockOut(String.valueOf(failed.getCause().getMessage()), failed);
+        } catch (TimeoutException late) {
+            throw lockOut("it was not ready after " + MAX_SECONDS + " s", late);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw lockOut("it was interrupted", stopped);
+        } finally {
+            trial.cancel(/* mayInterruptIfRunning= */ true);
+        }
+    }
+
+    private static StartupException lockOut(String why, Exception cause) {
+        return new StartupException(
+                "these settings would lock out every administrator, as a trial has shown: " + why,
+                cause);
+    }
+
+    private static boolean run(CommandLine line) throws IOException, InterruptedException {
+        try (var closer = new Closer()) {
+            line.forget("--data-dir");
+            line.assume(
+                    "--data-dir", List.of(closer.add(MemoryDirectory.create()).data().toString()));
+            for (String port : List.of("--secure-port", "--client-port", "--peer-port")) {
+                line.assume(port, List.of("0"));
+            }
+            UpSettings settings = UpSettings.of(line);
+            var generated = new UpKeys(settings, /* hasToken= */ true);
+            UpCertificates own = generated.certificates();
+            var store =
+                    UpStore.of(
+                            closer.add(EmbeddedStore.startTemporary(settings, own)), settings, own);
+            var schemas = GatewayServer.schemas();
+            GatewayServer gateway =
+                    closer.add(GatewayServer.open(generated.gateway(store), schemas));
+            gateway.serve();
+            String server = "https://127.0.0.1:" + gateway.address().getPort();
+            new WarmUpClient(
+                            server,
+                            generated.serverName().orElse(""),
+                            generated.folder(),
+                            own.admin(),
+                            new ProtobufWriter(schemas.builtIn()))
+                    .create(
+                            WarmUpClient.NAMESPACE + "configmaps",
+                            "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"trial\"},\"data\":{\"a\":\"%s\"}}"
+                                    .formatted("x".repeat(64 << 10)));
+            return true;
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package io.leme.launcher.machine;
+
+import io.leme.client.LemeClient;
+import io.leme.client.error.StoreException;
+import io.leme.gateway.encryption.LoadedKeys;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.ClusterRecord.Machine;
+import io.leme.machinery.pki.ClusterKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Gets what the cluster has changed while this machine was off, after its store has caught up and
+/// before its gateway starts.
+///
+/// @param newKeys whether this start has created the CA, which then revives no old one
+/// @param progress is told why it waits
+public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<String> progress) {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterCatchUp.class);
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String ACCEPT = "--accept-older-keys";
+
+    /// What has to follow.
+    public enum Outcome {
+        SERVE,
+        START_AGAIN
+    }
+
+    /// A machine with peers waits for the right encryption keys, because they need its vote.
+    ///
+    /// @throws StartupException if the keys are older than the data
+    public Outcome run() throws IOException, InterruptedException {
+        UpSettings settings = context.settings();
+        // A copy of another cluster has that one's record.
+        if (settings.inMemory()
+                || settings.follows()
+                || Files.exists(settings.data().backupMarker())) {
+            return Outcome.SERVE;
+        }
+        new MachineFiles(settings.data()).dropStaged(settings.machine().flags());
+        try (LemeClient client = context.store().get()) {
+            while (true) {
+                try {
+                    Optional<Outcome> outcome = attempt(client);
+                    if (outcome.isPresent()) {
+                        return outcome.get();
+                    }
+                } catch (StoreException unavailable) {
+                    progress.accept("reading the cluster's settings: " + unavailable.text());
+                }
+                Thread.sleep(PAUSE);
+            }
+        }
+    }
+
+    private Optional<Outcome> attempt(LemeClient client) throws IOException {
+        ClusterRecord record = LocalMachine.stored(client);
+        if (record.machines().isEmpty()) {
+            return Optional.of(Outcome.SERVE);
+        }
+        var files = new MachineFiles(context.settings().data());
+        ClusterKeys keys = currentKeys(record, files);
+        var settings = new SharedSettings(context, client);
+        Optional<MachineFiles.Installed> before = files.settings();
+        settings.follow(keys);
+        MachineFacts.Settings loaded = settings.facts();
+        if (!before.equals(files.settings())
+                && !loaded.pending().isEmpty()
+                && !context.start().ignoresCluster()) {
+            return Optional.of(Outcome.START_AGAIN);
+        }
+        var encryption = new SharedEncryption(context, client);
+        encryption.follow(keys);
+        String name = context.settings().machine().name();
+        List<MachineFacts> all = MachineFacts.readAll(client);
+        LoadedKeys own = LoadedKeys.of(encryption.configured());
+        Optional<String> objection = SharedEncryption.objection(name, own, all);
+        if (objection.isEmpty() || context.settings().machine().acceptsOlderKeys()) {
+            // The rounds of this machine then replace the entries of a cluster that was restored.
+            var _ = files.ensureKey();
+            return Optional.of(Outcome.SERVE);
+        }
+        String problem =
+                ("This machine does not serve, because %s. Put the newest keys into %s. With %s it"
+                                + " serves, but Secrets may be unreadable")
+                        .formatted(
+                                objection.get(),
+                                context.settings().encryption().file().orElseThrow(),
+                                ACCEPT);
+        if (client.maintenance().members(/* linearizable= */ true).size() == 1) {
+            throw new StartupException(problem);
+        }
+        // Keys with which it has never served must not count as the newest.
+        Optional<MachineFacts.Encryption> last =
+                all.stream()
+                        .filter(each -> each.name().equals(name))
+                        .map(MachineFacts::encryption)
+                        .findFirst();
+        var waiting =
+                new MachineFacts(
+                        name,
+                        files.ensureKey().publicKey(),
+                        context.gatewayUrl(),
+                        loaded,
+                        new MachineFacts.Encryption(
+                                last.map(MachineFacts.Encryption::keys).orElse(own),
+                                last.map(MachineFacts.Encryption::change).orElse(0L),
+                                context.settings().encryption().generated(),
+                                objection.get(),
+                                true));
+        if (!all.contains(waiting) && context.isWritable()) {
+            LOG.error(problem);
+            waiting.writeTo(client);
+        }
+        progress.accept("waiting for encryption keys, because " + objection.get());
+        return Optional.empty();
+    }
+
+    private ClusterKeys currentKeys(ClusterRecord record, MachineFiles files) throws IOException {
+        ClusterKeys keys = context.keys().shared();
+        Optional<MachineKey> key = files.key();
+        Optional<Machine> self =
+                key.flatMap(own -> record.find(each -> each.publicKey().equals(own.publicKey())));
+        if (self.isPresent() && self.get().offer().generation() > keys.generation()) {
+            keys = LocalMachine.install(context, key.orElseThrow(), self.get().offer());
+        }
+        long newest =
+                record.machines().stream()
+                        .mapToLong(each -> each.report().keyGeneration())
+                        .max()
+                        .orElse(0);
+        if (newest > keys.generation()
+                && !newKeys
+                && !context.settings().machine().acceptsOlderKeys()) {
+            throw new StartupException(
+                    ("the data was last served with newer keys (generation %d) than those in %s"
+                                    + " (generation %d), so credentials that 'leme ca finish' has ended"
+                                    + " would work again. Put the newest copy of that folder there. If it"
+                                    + " is lost, start once with %s, and run 'leme ca replace'")
+                            .formatted(
+                                    newest,
+                                    context.settings().data().keys(),
+                                    keys.generation(),
+                                    ACCEPT));
+        }
+        return keys;
+    }
+}

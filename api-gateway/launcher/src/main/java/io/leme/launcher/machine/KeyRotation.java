@@ -1,0 +1,203 @@
+package io.leme.launcher.machine;
+
+import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.Compare;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.KeyValue;
+import io.leme.client.kv.Operation;
+import io.leme.client.kv.RangeOptions;
+import io.leme.client.kv.Txn;
+import io.leme.gateway.encryption.EncryptionConfig;
+import io.leme.gateway.encryption.EncryptionConfig.Entry;
+import io.leme.gateway.encryption.GeneratedKeyFile;
+import io.leme.gateway.encryption.LoadedKeys;
+import io.leme.gateway.encryption.RetiredKeys;
+import io.leme.gateway.storage.ValueTransformer;
+import io.leme.launcher.machine.SharedEncryption.Step;
+import io.leme.machinery.clock.WaitLimit;
+import io.leme.machinery.meta.GroupResource;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Replaces the generated key of secrets, or makes the first: all machines read with the new key,
+/// then write with it, then the secrets are rewritten and the old keys dropped.
+///
+/// A step waits only for the machines that run. The others get the keys before they serve
+/// ([ClusterCatchUp]), and the store refuses what they might still write ([RetiredKeys]).
+///
+/// Threads: any.
+final class KeyRotation {
+    private static final Logger LOG = LoggerFactory.getLogger(KeyRotation.class);
+    private static final GroupResource SECRETS = new GroupResource("", "secrets");
+    private static final Duration MAX_TURN = Duration.ofSeconds(3);
+
+    /// Bounds a page to 32 MB.
+    private static final int PAGE_KEYS = 32;
+
+    private final MachineContext context;
+    private final LocalMachine local;
+    private final LemeClient client;
+
+    /// The rewrite of the keys with this id has reached this key.
+    private String rewriting = "";
+
+    private String position = "";
+    private long rewritten;
+
+    /// @param begin whether a rotation is to begin if none is under way
+    record Request(boolean begin) {}
+
+    /// @param waitingFor the running machines that have not loaded the keys of this step
+    record Progress(Step step, List<String> waitingFor, long rewritten) {}
+
+    KeyRotation(MachineContext context, LocalMachine local, LemeClient client) {
+        this.context = context;
+        this.local = local;
+        this.client = client;
+    }
+
+    /// Takes the next step, if that is possible now.
+    Progress advance(Request request) throws IOException {
+        SharedState shared = local.shared();
+        synchronized (shared) {
+            ClusterRecord record = local.read();
+            shared.round(local.keys(), record);
+            shared.requireAllFollow(local.keys(), record);
+            EncryptionConfig config = shared.encryption().configured();
+            List<Entry> providers = providers(config, shared.facts());
+            SharedEncryption.Installed now = shared.encryption().installed();
+            LoadedKeys keys = LoadedKeys.of(config);
+            List<String> behind =
+                    shared.facts().stream()
+                            .filter(each ->
+                                    !each.encryption().keys().equals(keys) && each.isRunning())
+                            .map(MachineFacts::name)
+                            .toList();
+            if (now.step() == Step.DONE && request.begin() && !behind.isEmpty()) {
+                throw Admissions.conflict(
+                        String.join(", ", behind)
+                                + " and this machine have different keys in pki/encryption.yaml; copy the newest to all");
+            }
+            if (behind.isEmpty() && (now.step() != Step.DONE || request.begin())) {
+                step(now, providers);
+                shared.round(local.keys(), record);
+                return new Progress(
+                        now.step() == Step.DONE ? Step.NEW_KEY_READS : now.step(),
+                        behind,
+                        rewritten);
+            }
+            return new Progress(now.step(), behind, rewritten);
+        }
+    }
+
+    private static List<Entry> providers(EncryptionConfig config, List<MachineFacts> machines) {
+        if (!machines.stream().allMatch(each -> each.encryption().generated())) {
+            throw Admissions.conflict(
+                    "the keys of --encryption-provider-config are yours; change them with 'leme settings set'");
+        }
+        if (config.rules().isEmpty()) {
+            return new ArrayList<>(List.of(new Entry.Unencrypted()));
+        }
+        EncryptionConfig.Rule rule = config.rules().getFirst();
+        if (config.rules().size() > 1
+                || !rule.resources().equals(List.of(SECRETS))
+                || rule.providers().stream().anyMatch(Entry.Kms.class::isInstance)) {
+            throw Admissions.conflict(
+                    "pki/encryption.yaml has more than keys for secrets; rotate them by hand");
+        }
+        return new ArrayList<>(rule.providers());
+    }
+
+    private void step(SharedEncryption.Installed now, List<Entry> providers) throws IOException {
+        switch (now.step()) {
+            case DONE -> {
+                String name = "key-%08x".formatted(context.random().nextInt());
+                providers.add(GeneratedKeyFile.newKey(name, context.random()));
+                publish(providers, Step.NEW_KEY_READS);
+            }
+            case NEW_KEY_READS -> {
+                providers.addFirst(providers.removeLast());
+                publish(providers, Step.NEW_KEY_WRITES);
+            }
+            case NEW_KEY_WRITES -> {
+                List<Entry> old = providers.subList(1, providers.size());
+                if (!rewriting.equals(now.id())) {
+                    retire(old);
+                    rewriting = now.id();
+                    position = "";
+                    rewritten = 0;
+                }
+                if (rewriteSome()) {
+                    old.removeIf(Entry.Key.class::isInstance);
+                    publish(providers, Step.DONE);
+                }
+            }
+        }
+    }
+
+    /// If another machine has been faster, the next call goes on from its step.
+    private void publish(List<Entry> providers, Step step) throws IOException {
+        var content = new SharedEncryption.Content(GeneratedKeyFile.text(providers), step);
+        var _ = local.shared().encryption().publish(content, local.keys());
+    }
+
+    private void retire(List<Entry> providers) {
+        for (Entry provider : providers) {
+            if (provider instanceof Entry.Key key) {
+                var _ =
+                        client.kv()
+                                .put(
+                                        ByteSequence.utf8(RetiredKeys.marker(key)),
+                                        ByteSequence.utf8(key.name()));
+            }
+        }
+    }
+
+    /// Works on the store, so that no webhook or policy can keep a secret under its old key.
+    ///
+    /// @return whether the last secret is reached
+    private boolean rewriteSome() {
+        String prefix = context.settings().gateway().prefix() + "/secrets";
+        ValueTransformer keys = context.encryption().get().orElseThrow().transformer(SECRETS);
+        var turn = new WaitLimit(MAX_TURN);
+        while (turn.left().isPositive()) {
+            var rest =
+                    KeyRange.between(
+                            ByteSequence.utf8(position.isEmpty() ? prefix + "/" : position + "\0"),
+                            ByteSequence.utf8(prefix + "0"));
+            List<KeyValue> page =
+                    client.kv().range(rest, RangeOptions.standard().withLimit(PAGE_KEYS)).kvs();
+            if (page.isEmpty()) {
+                return true;
+            }
+            page.forEach(each -> rewrite(each, keys));
+            position = page.getLast().key().toUtf8();
+        }
+        return false;
+    }
+
+    /// A secret that has changed meanwhile has the new key already.
+    private void rewrite(KeyValue secret, ValueTransformer keys) {
+        String key = secret.key().toUtf8();
+        ValueTransformer.Plain plain;
+        try {
+            plain = keys.fromStorage(key, secret.value().array());
+        } catch (IOException unreadable) {
+            LOG.warn(
+                    "{} stays as it is, because no key reads it: {}", key, unreadable.getMessage());
+            return;
+        }
+        if (plain.stale()) {
+            var put =
+                    Operation.put(
+                            secret.key(), ByteSequence.wrap(keys.toStorage(key, plain.value())));
+            var unchanged = Compare.unchangedSince(secret.key(), secret.modRevision());
+            rewritten += client.kv().txn(Txn.when(unchanged).then(put)).succeeded() ? 1 : 0;
+        }
+    }
+}

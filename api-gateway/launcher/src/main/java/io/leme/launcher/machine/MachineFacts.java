@@ -1,0 +1,79 @@
+package io.leme.launcher.machine;
+
+import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.KeyValue;
+import io.leme.client.kv.RangeOptions;
+import io.leme.gateway.encryption.LoadedKeys;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/// What a machine has loaded, which it keeps current in a key of its own. Release 0.5 writes none.
+///
+/// @param publicKey tells it from an earlier machine of its name
+record MachineFacts(
+        String name, String publicKey, String gateway, Settings settings, Encryption encryption) {
+    private static final String PREFIX = "leme/cluster/machines/";
+
+    /// The lists have names of flags.
+    ///
+    /// @param seen the id of the cluster's settings that it has installed or refused
+    /// @param refusal why it has not installed them; empty if it has
+    /// @param pending take effect with its next start
+    /// @param stated on its command line or in its file
+    /// @param remembered in force only because of its last start
+    /// @param joined whether it has inherited flags
+    /// @param overridden stated in another way than the cluster's settings have them
+    record Settings(
+            String seen,
+            String refusal,
+            List<String> pending,
+            List<String> stated,
+            List<String> remembered,
+            boolean joined,
+            List<String> overridden) {}
+
+    /// @param keys with which it has served last
+    /// @param change orders the last changes of the keys of all machines
+    /// @param generated whether they are those of `pki/encryption.yaml`
+    /// @param fault why it is not ready; empty if it is
+    /// @param waits whether it waits for other keys before it serves
+    record Encryption(
+            LoadedKeys keys, long change, boolean generated, String fault, boolean waits) {}
+
+    static List<MachineFacts> readAll(LemeClient client) throws IOException {
+        List<MachineFacts> all = new ArrayList<>();
+        for (KeyValue each :
+                client.kv()
+                        .range(KeyRange.prefix(ByteSequence.utf8(PREFIX)), RangeOptions.standard())
+                        .kvs()) {
+            all.add(
+                    RecordJson.read(
+                            each.value().toUtf8(), MachineFacts.class, each.key().toUtf8()));
+        }
+        return all;
+    }
+
+    void writeTo(LemeClient client) throws IOException {
+        var _ = client.kv().put(key(), ByteSequence.utf8(RecordJson.write(this)));
+    }
+
+    void deleteFrom(LemeClient client) {
+        var _ = client.kv().delete(key());
+    }
+
+    private ByteSequence key() {
+        return ByteSequence.utf8(PREFIX + name);
+    }
+
+    boolean isOf(ClusterRecord.Machine machine) {
+        return machine.name().equals(name) && machine.publicKey().equals(publicKey);
+    }
+
+    /// Whether its gateway has opened its port. May take seconds.
+    boolean isRunning() {
+        return !encryption.waits && PeerPorts.speaksTls(gateway);
+    }
+}

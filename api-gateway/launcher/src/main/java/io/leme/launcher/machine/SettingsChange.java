@@ -1,0 +1,173 @@
+package io.leme.launcher.machine;
+
+import io.leme.common.cli.UsageException;
+import io.leme.gateway.config.AuthorizationMode;
+import io.leme.gateway.config.AuthorizationSettings;
+import io.leme.gateway.encryption.EncryptionFile;
+import io.leme.gateway.encryption.LoadedKeys;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.SharedSettings.Content;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.StatusReason;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/// Checks and publishes the settings of `leme settings`.
+record SettingsChange(MachineContext context, LocalMachine local) {
+    /// @param files contents by flag
+    /// @param replace whether all other settings end
+    record Request(
+            Map<String, List<String>> flags,
+            Map<String, byte[]> files,
+            List<String> unset,
+            boolean replace,
+            boolean dryRun) {}
+
+    /// @param changed names of flags
+    record Result(List<String> changed) {}
+
+    /// @param flags with the paths of this machine's copies of the files
+    /// @param id of the published settings; empty if these are only the flags of this machine
+    record Overview(Map<String, List<String>> flags, String id, List<MachineFacts> machines) {}
+
+    Overview show() throws IOException {
+        SharedState shared = local.shared();
+        synchronized (shared) {
+            shared.round(local.keys(), local.read());
+            SavedFlags current = shared.settings().current();
+            Map<String, List<String>> flags = new TreeMap<>(current.shared());
+            current.files()
+                    .forEach((flag, file) ->
+                            flags.put(
+                                    flag,
+                                    List.of(
+                                            context.settings()
+                                                    .data()
+                                                    .root()
+                                                    .resolve(file)
+                                                    .toString())));
+            return new Overview(flags, shared.settings().facts().seen(), shared.facts());
+        }
+    }
+
+    Result apply(Request request) throws IOException {
+        context.settings()
+                .machine()
+                .singleMachineFlag()
+                .ifPresent(flag -> {
+                    throw Admissions.conflict(
+                            "a cluster with " + flag + " has only the flags of 'leme up'");
+                });
+        SharedState shared = local.shared();
+        synchronized (shared) {
+            ClusterRecord record = local.read();
+            shared.round(local.keys(), record);
+            shared.requireAllFollow(local.keys(), record);
+            SharedSettings settings = shared.settings();
+            if (!request.replace() && !settings.facts().refusal().isEmpty()) {
+                throw Admissions.conflict(
+                        "this machine has refused the last change; ask another one, or use 'leme settings apply'");
+            }
+            SavedFlags current = settings.current();
+            Content next =
+                    merge(
+                            request,
+                            request.replace()
+                                    ? new Content(Map.of(), Map.of())
+                                    : settings.content(current));
+            SavedFlags staged = new MachineFiles(context.settings().data()).stage(next);
+            check(settings, staged, shared.facts());
+            if (!request.dryRun() && !settings.publish(next, local.keys())) {
+                throw Admissions.conflict("the settings were changed meanwhile; try again");
+            }
+            var data = context.settings().data();
+            return new Result(SavedFlags.differences(current.digests(data), staged.digests(data)));
+        }
+    }
+
+    private static Content merge(Request request, Content base) {
+        var next = new Content(new TreeMap<>(base.flags()), new TreeMap<>(base.files()));
+        Stream.of(request.unset(), request.flags().keySet(), request.files().keySet())
+                .flatMap(names -> names.stream())
+                .forEach(flag -> {
+                    if (!SavedFlags.isShared(flag)) {
+                        throw invalid(flag + " is a flag of one machine; give it to 'leme up'");
+                    }
+                    next.flags().remove(flag);
+                    next.files().remove(flag);
+                });
+        next.flags().putAll(request.flags());
+        next.files().putAll(request.files());
+        return next;
+    }
+
+    private void check(SharedSettings settings, SavedFlags staged, List<MachineFacts> machines)
+            throws IOException {
+        try {
+            UpSettings next = settings.settingsWith(staged);
+            context.checks().check(next);
+            requireSameData(next, machines);
+            if (next.api().authorization() instanceof AuthorizationSettings.ByFlags flags
+                    && List.of(AuthorizationMode.NODE, AuthorizationMode.ALWAYS_DENY)
+                            .containsAll(flags.modes())) {
+                throw invalid(
+                        "that --authorization-mode would lock out the administrators that roles name");
+            }
+            requireRoom(staged);
+            context.checks().tryOut(staged, context.settings().data());
+        } catch (UsageException | StartupException wrong) {
+            throw invalid(String.valueOf(wrong.getMessage()));
+        }
+    }
+
+    /// While the machines restart in turn, each has to read what the others write.
+    private void requireSameData(UpSettings next, List<MachineFacts> machines) {
+        next.machine()
+                .singleMachineFlag()
+                .ifPresent(flag -> {
+                    throw invalid(flag + " is a flag of one machine; give it to 'leme up'");
+                });
+        if (!next.gateway().prefix().equals(context.settings().gateway().prefix())) {
+            throw invalid("another --etcd-prefix would hide all objects, and with them all roles");
+        }
+        if (next.gateway().makesKey() && Files.notExists(next.data().encryption())) {
+            throw invalid("'leme encryption rotate' turns on the encryption of secrets");
+        }
+        LoadedKeys keys = LoadedKeys.of(EncryptionFile.read(next.encryption()));
+        for (MachineFacts machine : machines) {
+            LoadedKeys loaded = machine.encryption().keys();
+            if (!keys.reads(loaded)) {
+                throw invalid(
+                        "the new encryption keys can't read what " + machine.name() + " writes");
+            }
+            if (machines.size() > 1 && !loaded.reads(keys) && machine.isRunning()) {
+                throw invalid(
+                        machine.name()
+                                + " can't read what the new encryption keys write; first add them in second place, and restart all machines");
+            }
+        }
+    }
+
+    /// A store above its quota would refuse the change that raises it again.
+    private void requireRoom(SavedFlags staged) {
+        List<String> quota = staged.shared().getOrDefault("--quota-backend-bytes", List.of("0"));
+        long bytes = Long.parseLong(quota.getLast());
+        long used = local.storeBytes();
+        if (bytes > 0 && bytes < 2 * used) {
+            throw invalid(
+                    "--quota-backend-bytes must be at least twice the "
+                            + used
+                            + " bytes that the store has");
+        }
+    }
+
+    private static RuntimeException invalid(String why) {
+        return ApiErrors.of(StatusReason.BAD_REQUEST, why + "; nothing is changed");
+    }
+}

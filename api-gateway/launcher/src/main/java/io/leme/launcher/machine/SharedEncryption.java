@@ -1,0 +1,134 @@
+package io.leme.launcher.machine;
+
+import io.leme.client.LemeClient;
+import io.leme.gateway.encryption.EncryptionConfig;
+import io.leme.gateway.encryption.EncryptionFile;
+import io.leme.gateway.encryption.GeneratedKeyFile;
+import io.leme.gateway.encryption.LoadedKeys;
+import io.leme.machinery.pki.ClusterKeys;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps `pki/encryption.yaml` that of the cluster, and decides whether this machine's keys agree
+/// with those of the others.
+///
+/// Threads: one at a time.
+final class SharedEncryption {
+    private static final Logger LOG = LoggerFactory.getLogger(SharedEncryption.class);
+
+    private final MachineContext context;
+    private final MachineFiles files;
+    private final Path file;
+    private final SealedValue<Content> stored;
+
+    /// How far a [KeyRotation] has come.
+    enum Step {
+        NEW_KEY_READS,
+        NEW_KEY_WRITES,
+        DONE
+    }
+
+    /// @param text of the file
+    record Content(String text, Step step) {}
+
+    /// The published content that the file was last written with.
+    record Installed(String id, Step step) {}
+
+    SharedEncryption(MachineContext context, LemeClient client) {
+        this.context = context;
+        this.files = new MachineFiles(context.settings().data());
+        this.file = context.settings().data().encryption();
+        this.stored =
+                new SealedValue<>(
+                        client, "leme/cluster/encryption", Content.class, context.random());
+    }
+
+    /// Installs the published keys. An edit of the file lasts until others are published.
+    void follow(ClusterKeys keys) throws IOException {
+        Optional<SealedValue.Version<Content>> version = stored.read(keys);
+        if (version.isEmpty()) {
+            return;
+        }
+        if (version.get().id().equals(installed().id()) && Files.exists(file)) {
+            if (context.isWritable() && version.get().needsSealing(keys)) {
+                stored.reseal(new Content(Files.readString(file), installed().step()), keys);
+            }
+            return;
+        }
+        Optional<Content> content = version.get().content();
+        if (content.isPresent()) {
+            GeneratedKeyFile.write(file, content.get().text());
+            files.save(new Installed(version.get().id(), content.get().step()));
+            LOG.info("Installed the cluster's encryption keys");
+        }
+    }
+
+    Installed installed() throws IOException {
+        return files.encryption().orElse(new Installed("", Step.DONE));
+    }
+
+    /// @return false if another change has come first
+    boolean publish(Content content, ClusterKeys keys) throws IOException {
+        return stored.write(content, keys);
+    }
+
+    /// The configuration on disk, which a start would load.
+    EncryptionConfig configured() {
+        return EncryptionFile.read(context.settings().encryption());
+    }
+
+    /// Why a machine must not begin to serve with these keys.
+    ///
+    /// @param all the facts of all machines that have served this data
+    static Optional<String> objection(String name, LoadedKeys own, List<MachineFacts> all) {
+        Optional<MachineFacts> newest =
+                all.stream().max(Comparator.comparingLong(each -> each.encryption().change()));
+        if (newest.filter(each -> !own.reads(each.encryption().keys())).isPresent()) {
+            return Optional.of(
+                    "it lacks the encryption key with which "
+                            + newest.get().name()
+                            + " has written");
+        }
+        long change = changeOf(name, own, all);
+        return all.stream()
+                .filter(each -> !each.name().equals(name) && !each.encryption().keys().reads(own))
+                .filter(each -> each.encryption().change() > change || each.isRunning())
+                .findFirst()
+                .map(SharedEncryption::unreadableFor);
+    }
+
+    /// Why a machine that serves is not ready. Of two that disagree, the one that has changed its
+    /// keys yields, so that one wrong file does not take all machines from a load balancer.
+    static Optional<String> fault(String name, LoadedKeys own, List<MachineFacts> all) {
+        long change = changeOf(name, own, all);
+        return all.stream()
+                .filter(each -> !each.name().equals(name) && !each.encryption().keys().reads(own))
+                .filter(each -> each.encryption().change() < change && each.isRunning())
+                .findFirst()
+                .map(SharedEncryption::unreadableFor);
+    }
+
+    private static String unreadableFor(MachineFacts other) {
+        return other.name() + " lacks the encryption key with which it would write";
+    }
+
+    /// The place of these keys in the order of all changes.
+    static long changeOf(String name, LoadedKeys own, List<MachineFacts> all) {
+        return all.stream()
+                .filter(each -> each.name().equals(name) && each.encryption().keys().equals(own))
+                .map(each -> each.encryption().change())
+                .findFirst()
+                .orElseGet(() ->
+                        1
+                                + all.stream()
+                                        .mapToLong(each -> each.encryption().change())
+                                        .max()
+                                        .orElse(0));
+    }
+}

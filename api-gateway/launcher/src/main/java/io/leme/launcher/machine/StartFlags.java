@@ -1,0 +1,131 @@
+package io.leme.launcher.machine;
+
+import io.leme.common.cli.CommandLine;
+import io.leme.launcher.flag.SavedFlags;
+import io.leme.launcher.flag.UpConfigFile;
+import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.flag.UpSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The flags of one start of `leme up`, and where they come from. In the order of precedence: the
+/// settings of the cluster, the command line, the file of `--config`, and the last start.
+///
+/// @param typed the command line
+/// @param stated the flags of the command line and the file
+/// @param configured the names of those in the file
+/// @param remembered the names of those that are in force only because of the last start
+public record StartFlags(
+        UpSettings settings,
+        Map<String, List<String>> typed,
+        SavedFlags stated,
+        Set<String> configured,
+        Set<String> remembered) {
+    private static final Logger LOG = LoggerFactory.getLogger(StartFlags.class);
+    private static final String CONFIG = "--config";
+
+    /// Makes the directory that of a member, if the line asks for it.
+    public interface Joiner {
+        void join(CommandLine line) throws IOException, InterruptedException;
+    }
+
+    /// @throws io.leme.common.cli.UsageException with all problems
+    public static StartFlags of(CommandLine line, Joiner joiner)
+            throws IOException, InterruptedException {
+        Map<String, List<String>> typed = new LinkedHashMap<>();
+        line.given().forEach(flag -> typed.put(flag, line.all(flag)));
+        if (!line.isGiven(CONFIG) && !UpDataDirectory.isUnused(line)) {
+            files(line)
+                    .flags()
+                    .map(last -> last.own().get(CONFIG))
+                    .ifPresent(file -> line.assume(CONFIG, file));
+        }
+        Set<String> configured = addConfigFile(line);
+        joiner.join(line);
+        SavedFlags stated = SavedFlags.of(line);
+        Set<String> remembered = new TreeSet<>();
+        if (!UpDataDirectory.isUnused(line)) {
+            List<String> before = line.given();
+            Optional<SavedFlags> ofCluster =
+                    files(line)
+                            .settings()
+                            .filter(_ -> !line.isOn("--local-settings"))
+                            .map(MachineFiles.Installed::flags);
+            lastStart(line, ofCluster.isPresent()).ifPresent(flags -> flags.addTo(line));
+            line.given().stream()
+                    .filter(flag -> !before.contains(flag) && !SavedFlags.isIdentity(flag))
+                    .forEach(remembered::add);
+            if (!remembered.isEmpty()) {
+                LOG.info("Using {} as at the last start", String.join(", ", remembered));
+            }
+            if (ofCluster.isPresent()) {
+                LOG.info("Using the cluster's settings, which 'leme settings show' prints");
+                line.given().stream().filter(SavedFlags::isShared).forEach(line::forget);
+                ofCluster.get().addTo(line);
+            }
+        }
+        return new StartFlags(UpSettings.of(line), typed, stated, configured, remembered);
+    }
+
+    private static MachineFiles files(CommandLine line) {
+        return new MachineFiles(UpDataDirectory.of(line));
+    }
+
+    private static Set<String> addConfigFile(CommandLine line) {
+        Optional<Path> file = line.path(CONFIG).map(Path::toAbsolutePath);
+        if (file.isEmpty()) {
+            return Set.of();
+        }
+        line.forget(CONFIG);
+        line.assume(CONFIG, List.of(file.get().toString()));
+        CommandLine config = UpConfigFile.read(file.get());
+        config.given().forEach(flag -> line.assume(flag, config.all(flag)));
+        return Set.copyOf(config.given());
+    }
+
+    /// With a file, only the machine's identity is remembered, and what a join has handed down.
+    private static Optional<SavedFlags> lastStart(CommandLine line, boolean clusterHasSettings)
+            throws IOException {
+        boolean hasFile = line.path(CONFIG).isPresent();
+
+        boolean keepsShared = !clusterHasSettings && (!hasFile || files(line).hasJoined());
+        return files(line)
+                .flags()
+                .map(last ->
+                        last.only(flag ->
+                                SavedFlags.isShared(flag)
+                                        ? keepsShared
+                                        : !hasFile || SavedFlags.isIdentity(flag)));
+    }
+
+    /// The same start, after the settings of the cluster have changed.
+    public StartFlags again() throws IOException, InterruptedException {
+        CommandLine line = UpSettings.commandLine(List.of());
+        typed.forEach(line::assume);
+        settings.machine().flags().only(SavedFlags::isIdentity).own().forEach(line::assume);
+        return of(line, _ -> {});
+    }
+
+    public StartFlags with(UpSettings other) {
+        return new StartFlags(other, typed, stated, configured, remembered);
+    }
+
+    boolean ignoresCluster() {
+        return settings.machine().localSettings();
+    }
+
+    /// What the next start remembers. It must not outlast its removal from the file.
+    SavedFlags toRemember() {
+        return settings.machine()
+                .flags()
+                .only(flag -> SavedFlags.isIdentity(flag) || !configured.contains(flag));
+    }
+}
