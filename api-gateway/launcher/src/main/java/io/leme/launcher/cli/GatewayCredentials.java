@@ -175,7 +175,7 @@ final class GatewayCredentials {
     /// Renews what was generated and expires soon.
     ///
     /// @param address of the gateway, for the kubeconfig
-    void renew(String address) throws IOException {
+    synchronized void renew(String address) throws IOException {
         generated.ifPresent(PkiDirectory::renew);
         proxy.ifPresent(FrontProxyKeys::renew);
         Optional<Path> kubeconfig = kubeconfig();

@@ -65,6 +65,17 @@ class GatewayCredentialsTest {
                 .hasMessageContaining(name + " is neither a DNS name nor an IP address");
     }
 
+    @Test
+    void aSlowStartAndTheTimerRenewAtTheSameTime() throws Exception {
+        try (var closer = new Closer()) {
+            GatewayCredentials credentials = GatewayCredentials.prepare(settings(), closer);
+
+            WarmUpClient.inParallel(200, port -> credentials.renew("https://localhost:" + port));
+
+            assertThat(folder.resolve("kubeconfig")).content().contains("https://localhost:");
+        }
+    }
+
     private GatewaySettings settings(String... more) {
         List<String> flags = new ArrayList<>(FLAGS);
         flags.add("--data-dir=" + folder);
