@@ -86,7 +86,13 @@ class StatusCommandTest {
                 store.endpoint() + "\n");
 
         expect("put a b --endpoints " + store.endpoint(), 1, "database space exceeded");
-        expect("status", 1, "NOSPACE of test", "pki/operator.crt", "gateway has not started");
+        expect(
+                "status",
+                1,
+                "NOSPACE of test",
+                "pki/operator.crt",
+                "gateway has not started",
+                "Backup: +unknown");
     }
 
     private List<TestStore> threeMembers() throws Exception {

@@ -8,6 +8,7 @@ import io.leme.gateway.history.store.StoreHealth.MemberHealth;
 import io.leme.gateway.history.store.StoreHealth.RaftRole;
 import io.leme.gateway.history.store.StoreHealth.RaisedAlarm;
 import io.leme.gateway.history.store.StoreHealth.SourceLag;
+import io.leme.launcher.terminal.status.StatusReport.Backups;
 import io.leme.launcher.terminal.status.StatusReport.FirstExpiry;
 import io.leme.launcher.terminal.status.StatusReport.GatewayHealth;
 import io.leme.launcher.terminal.status.StatusReport.GatewayState;
@@ -55,14 +56,23 @@ final class StatusDiagnosis {
                                     first.time().isBefore(now) ? "has expired" : "expires soon"),
                     remedies.renew(first.file()));
         }
-        if (facts.lastBackup().filter(now.minus(MAX_BACKUP_AGE)::isAfter).isPresent()) {
+        Backups backups = facts.backups();
+        if (backups != null
+                && backups.lastEpochSeconds() > 0
+                && facts.lastBackup().filter(now.minus(MAX_BACKUP_AGE)::isAfter).isPresent()) {
             diagnosis.add(
                     StatusAlert.OLD_BACKUP,
                     "The last backup is more than two days old",
                     remedies.takeBackup());
         }
         diagnosis.found.addAll(facts.problems());
-        return new StatusReport(facts.stores(), facts.gateways(), facts.backups(), diagnosis.found);
+        return new StatusReport(
+                facts.stores(),
+                facts.gateways(),
+                backups == null && remedies.setup() != ClusterSetup.SEPARATE
+                        ? new Backups(-1)
+                        : backups,
+                diagnosis.found);
     }
 
     private void store(StoreHealth store) {

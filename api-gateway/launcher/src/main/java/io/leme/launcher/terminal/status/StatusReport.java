@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of `leme status`, and the form of its JSON.
 ///
-/// @param backups null unless a gateway of `leme up` has told of them
+/// @param backups null except for `leme up`
 record StatusReport(
         List<StoreHealth> stores,
         List<GatewayHealth> gateways,
@@ -45,7 +45,7 @@ record StatusReport(
     /// @param alert the name of the rule that fires for it; empty if a gateway of 0.5 has found it
     record Trouble(String problem, String remedy, String alert) {}
 
-    /// @param lastEpochSeconds of `leme backup`; 0 if it has never run
+    /// @param lastEpochSeconds of `leme backup`; 0 if it has never run, and -1 if that is unknown
     record Backups(long lastEpochSeconds) {}
 
     /// @param server the name of a member, or the URL of a gateway

@@ -9,6 +9,7 @@ import io.leme.gateway.history.store.StoreHealth.MemberFigures;
 import io.leme.gateway.history.store.StoreHealth.MemberHealth;
 import io.leme.gateway.history.store.StoreHealth.RaisedAlarm;
 import io.leme.gateway.history.store.StoreHealth.SourceLag;
+import io.leme.launcher.terminal.status.StatusReport.Backups;
 import io.leme.launcher.terminal.status.StatusReport.FirstExpiry;
 import io.leme.launcher.terminal.status.StatusReport.Trouble;
 import io.leme.launcher.terminal.text.AlignedTable;
@@ -42,12 +43,13 @@ record StatusText(Output out, Clock clock) {
                         List.of("MEMBER", "ROLE", "STATE", "LAG", "DISK", "SYNC", "URL"),
                         store.members().stream().map(StatusText::row));
                 summary(store);
-                if (report.backups() != null) {
-                    fact(
-                            "Backup",
-                            report.lastBackup()
-                                    .map(this::age)
-                                    .orElse("none yet; see 'leme backup'"));
+                Backups backups = report.backups();
+                if (backups != null) {
+                    String otherwise =
+                            backups.lastEpochSeconds() < 0
+                                    ? "unknown"
+                                    : "none yet; see 'leme backup'";
+                    fact("Backup", report.lastBackup().map(this::age).orElse(otherwise));
                 }
                 out.line("");
             }
