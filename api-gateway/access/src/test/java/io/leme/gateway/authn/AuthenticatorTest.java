@@ -185,6 +185,16 @@ class AuthenticatorTest {
     }
 
     @Test
+    void aByteOrderMarkCarriageReturnsAndCommentsMeanNothing() {
+        var tokens = parse("\uFEFF# the \"team\r\n #old,eve,6\r\nsecret,bob,7\r\n");
+
+        assertThat(tokens.authenticate(bearing("secret")))
+                .isEqualTo(parse("secret,bob,7").authenticate(bearing("secret")));
+        assertThat(tokens.authenticate(bearing("#old")))
+                .isInstanceOf(AuthenticationResult.Refused.class);
+    }
+
+    @Test
     void aBadLineOfTheTableIsNamed() {
         assertThatThrownBy(() -> parse("a,b,c\n\nx,y\n"))
                 .isInstanceOf(IllegalArgumentException.class)

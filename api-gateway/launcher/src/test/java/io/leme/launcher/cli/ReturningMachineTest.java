@@ -1,5 +1,6 @@
 package io.leme.launcher.cli;
 
+import java.util.concurrent.FutureTask;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -79,11 +80,18 @@ class ReturningMachineTest {
                                 "--bind-address=127.0.0.3",
                                 "--token-auth-file=" + garbage()))
                 .hasMessageContaining("garbage");
+        Files.delete(c.data.resolve("endpoints.properties"));
+        var waiting = new FutureTask<>(() -> c.start(""));
+        Thread.startVirtualThread(waiting);
+        // Certificates are renewed without a quorum, because those of a wrong year find none.
+        assertEventually(() -> assertThat(c.data.resolve("endpoints.properties")).exists());
+        Files.delete(c.data.resolve("pki/operator.crt"));
+        assertEventually(() -> assertThat(c.data.resolve("pki/operator.crt")).exists());
         together(
                 List.of(
                         () -> a.start(moved, "--peer-port=" + b.peerPort),
                         () -> b.start(moved, "--peer-port=" + a.peerPort),
-                        () -> c.start("")));
+                        waiting::get));
         List<String> urls =
                 List.of(
                         "https://localhost:" + a.peerPort,

@@ -166,7 +166,7 @@ public final class Relocation {
                                 calling.remove(endpoint);
                                 if (failure != null && reported.add(endpoint)) {
                                     LOG.info(
-                                            "looking for members, which need a release with --moved: {}",
+                                            "still looking for members (those of 0.5 can't answer): {}",
                                             reason(failure));
                                 }
                             });
