@@ -23,7 +23,7 @@ public final class UpMembership {
 
     /// Joins or moves if the line asks for it, and returns the flags of this start.
     public static StartFlags settle(CommandLine line) throws IOException, InterruptedException {
-        StartFlags flags = StartFlags.of(line, UpMembership::findPlace);
+        StartFlags flags = StartFlags.of(line, UpMembership::join);
         var options = new MoveOptions(line);
         UpSettings settings = flags.settings();
         if (options.isMoved()) {
@@ -37,7 +37,7 @@ public final class UpMembership {
         return flags;
     }
 
-    private static void findPlace(CommandLine line) throws IOException, InterruptedException {
+    private static void join(CommandLine line) throws IOException, InterruptedException {
         UpDataDirectory data = UpDataDirectory.of(line);
         var options = new JoinOptions(line);
         Optional<URI> cluster = options.gateway();
@@ -51,9 +51,6 @@ public final class UpMembership {
                                 place -> PortCheck.require(place.bindAddress(), place.ports()))
                         .run(cluster.get());
             }
-        }
-        if (!UpDataDirectory.isUnused(line)) {
-            new Move(data).chooseAddress(new MoveOptions(line));
         }
     }
 }

@@ -104,6 +104,7 @@ public final class GatewayCommands {
             --advertise-address IP  Address at which other machines and pods reach this one
                 (default: --bind-address, or that of the default route).
             --tls-san NAMES  Further names and addresses for the certificate, as of a load balancer.
+            --own-tls-san NAMES  The same for this machine alone, as --tls-san is after a join.
             --moved  Give this member the new --bind-address, or another --peer-port.
             --moved-peers NAME=ADDRESS,...  With --moved, the new addresses of other machines.
             --force-new-cluster  After a majority of the machines is lost for good, go on with this

@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import java.util.TreeMap;
 
 /// Reads the flags of `leme up --join`.
 public record JoinOptions(CommandLine line) {
+    static final String OWN_NAMES = "--own-tls-san";
+    private static final String NAMES = "--tls-san";
     private static final int GATEWAY_PORT = 6443;
 
     /// Where the new member listens, and where the others reach it.
@@ -95,6 +98,23 @@ public record JoinOptions(CommandLine line) {
             line.problem("--join needs a fixed --peer-port");
         }
         return new Place(bound, MachineSettings.address(line).orElse(routed), ports, peerPort);
+    }
+
+    /// Lets the `--tls-san` of a machine that has joined add to the cluster's, not replace it.
+    ///
+    /// @param configured the names of the flags in the file of `--config`, which are changed too
+    public void keepNamesApart(Set<String> configured) {
+        if (!line.isGiven(NAMES)) {
+            return;
+        }
+        List<String> names = new ArrayList<>(line.all(OWN_NAMES));
+        names.addAll(line.all(NAMES));
+        line.forget(NAMES);
+        line.forget(OWN_NAMES);
+        line.assume(OWN_NAMES, names);
+        if (configured.remove(NAMES)) {
+            configured.add(OWN_NAMES);
+        }
     }
 
     /// The flags to remember, once the cluster has confirmed the name.

@@ -43,6 +43,7 @@ public record MachineSettings(
 
     static MachineSettings of(CommandLine line) {
         List<String> names = new ArrayList<>(TlsOptions.alternativeNames(line));
+        names.addAll(TlsOptions.alternativeNames(line, JoinOptions.OWN_NAMES));
         Optional<String> balancer = line.optional("--control-plane-endpoint");
         balancer.map(each -> each.replaceFirst(":[0-9]+$", "")).ifPresent(names::add);
         Optional<String> address = address(line);

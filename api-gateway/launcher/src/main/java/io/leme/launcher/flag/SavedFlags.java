@@ -44,6 +44,7 @@ public record SavedFlags(
                     "--listen-metrics-urls",
                     "--advertise-port",
                     "--tls-sni-cert-key",
+                    JoinOptions.OWN_NAMES,
                     "--distributed-tracing-instance-id");
 
     private static final Set<String> FOR_ONE_START =

@@ -43,14 +43,18 @@ final class TlsOptions {
 
     /// The host names and addresses of `--tls-san`, in lower case.
     static List<String> alternativeNames(CommandLine line) {
+        return alternativeNames(line, "--tls-san");
+    }
+
+    static List<String> alternativeNames(CommandLine line, String flag) {
         List<String> names =
-                line.list("--tls-san").stream()
+                line.list(flag).stream()
                         .map(name -> name.strip().toLowerCase(Locale.ROOT))
                         .distinct()
                         .toList();
         for (String name : names) {
             if (IpAddress.parse(name).isEmpty() && !isHostName(name)) {
-                line.problem("--tls-san: " + name + " is neither a DNS name nor an IP address");
+                line.problem(flag + ": " + name + " is neither a DNS name nor an IP address");
             }
         }
         return names;

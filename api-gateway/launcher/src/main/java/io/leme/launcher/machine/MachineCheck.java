@@ -62,7 +62,8 @@ public final class MachineCheck {
         if (files.hasServed() && !hasStore) {
             throw new StartupException(
                     ("%s is lost: put it back if you can. Otherwise run 'leme status' on another"
-                                    + " machine. If that shows a quorum, run 'leme member remove %s' there, and join with another --data-dir")
+                                    + " machine. If that shows a quorum, run 'leme member remove %s'"
+                                    + " there, and join with another --data-dir")
                             .formatted(data.store(), saved.get().name()));
         }
         return saved.get().peers();

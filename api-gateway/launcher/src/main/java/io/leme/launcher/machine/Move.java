@@ -32,7 +32,7 @@ public record Move(UpDataDirectory data) {
     }
 
     /// As [MoveOptions#chooseAddress].
-    public void chooseAddress(MoveOptions options) throws IOException {
+    void chooseAddress(MoveOptions options) throws IOException {
         member().ifPresent(saved -> {
             String host = URI.create(saved.peerUrl()).getHost().replaceAll("[\\[\\]]", "");
             options.chooseAddress(

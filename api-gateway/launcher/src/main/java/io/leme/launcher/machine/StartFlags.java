@@ -1,6 +1,8 @@
 package io.leme.launcher.machine;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.launcher.flag.JoinOptions;
+import io.leme.launcher.flag.MoveOptions;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpConfigFile;
 import io.leme.launcher.flag.UpDataDirectory;
@@ -48,8 +50,14 @@ public record StartFlags(
                     .map(last -> last.own().get(CONFIG))
                     .ifPresent(file -> line.assume(CONFIG, file));
         }
-        Set<String> configured = addConfigFile(line);
+        Set<String> configured = new TreeSet<>(addConfigFile(line));
         joiner.join(line);
+        if (!UpDataDirectory.isUnused(line)) {
+            new Move(UpDataDirectory.of(line)).chooseAddress(new MoveOptions(line));
+            if (files(line).hasJoined()) {
+                new JoinOptions(line).keepNamesApart(configured);
+            }
+        }
         SavedFlags stated = SavedFlags.of(line);
         Set<String> remembered = new TreeSet<>();
         if (!UpDataDirectory.isUnused(line)) {

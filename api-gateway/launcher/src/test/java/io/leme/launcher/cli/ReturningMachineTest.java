@@ -1,12 +1,12 @@
 package io.leme.launcher.cli;
 
-import java.util.concurrent.FutureTask;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.store.config.MemberDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -144,18 +145,27 @@ class ReturningMachineTest {
 
     @Test
     void theFlagsOfTheJoinNeverStopALaterStart() throws Exception {
-        TestMachine a = machine("a").found();
+        TestMachine a = machine("a").found("--tls-san=api.example");
         String[] invitation = a.invite().split(" ");
         Path token = folder.resolve("token");
         Files.writeString(token, "\uFEFF# for b\r\n" + invitation[5] + " # one hour\r\n");
         String unit = "--join=" + invitation[3] + " --token-file=" + token;
-        TestMachine b = machine("b").join(unit, "--name=b");
+        TestMachine b = machine("b").join(unit, "--name=b", "--tls-san=b.example");
         write(b, "only-copy");
         assertEventually(() -> assertThat(b.data.resolve("cluster/client-urls")).exists());
         b.close();
         TestMachine copy = copyOf(b, "copy");
         Files.writeString(token, a.invite().split(" ")[5]);
         b.join(unit);
+        assertThat(
+                        PemFiles.certificates(b.data.resolve("pki/server.crt"))
+                                .getFirst()
+                                .getSubjectAlternativeNames())
+                .contains(List.of(2, "api.example"), List.of(2, "b.example"));
+        assertEventually(() ->
+                assertThat(b.send("GET", "/leme/cluster/status", ""))
+                        .contains("\"b\"", "\"leme\"")
+                        .doesNotContain("differ in"));
         assertThatThrownBy(() -> copy.start("--bind-address=127.0.0.2 --moved"))
                 .hasMessageContaining("still running at");
         b.close();

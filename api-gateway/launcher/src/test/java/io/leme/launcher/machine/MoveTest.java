@@ -29,7 +29,9 @@ class MoveTest {
         var data = new UpDataDirectory(folder);
         var remembered = SavedFlags.of(line(before));
         new MachineFiles(data)
-                .save(new MachineFiles.Saved("a", url, false, "", List.of("https://b:2380"), remembered));
+                .save(
+                        new MachineFiles.Saved(
+                                "a", url, false, "", List.of("https://b:2380"), remembered));
         CommandLine line = line(now);
         new Move(data).chooseAddress(new MoveOptions(line));
         remembered.addTo(line);
