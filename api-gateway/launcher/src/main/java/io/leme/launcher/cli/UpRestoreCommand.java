@@ -151,6 +151,9 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
             return;
         }
         Path file = Path.of(line.operands().getFirst());
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory; name an archive with --archive-url");
+        }
         Path snapshot = data.root().resolve(MARKER).resolve("snapshot");
         byte[] manifest;
         try (InputStream source = Files.newInputStream(file)) {

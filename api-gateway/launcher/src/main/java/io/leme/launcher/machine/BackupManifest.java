@@ -102,7 +102,8 @@ public record BackupManifest(
         // With a key, the machine keeps the cluster's record, and drops the lost machines from it.
         machine.save(MachineKey.create());
         var remembered = new SavedFlags(Map.of(), shared, paths);
-        machine.save(new MachineFiles.Saved("leme", "", false, "", List.of(), remembered));
+        // As after a join, the flags are inherited, and stay in force beside a `--config`.
+        machine.save(new MachineFiles.Saved("leme", "", false, "restored", List.of(), remembered));
     }
 
     /// Ends the invitations and unfinished joins of a restored store: their tokens may have been

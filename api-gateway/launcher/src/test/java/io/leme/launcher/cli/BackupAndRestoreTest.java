@@ -112,7 +112,8 @@ class BackupAndRestoreTest {
         Files.createDirectories(restored.data.resolve("store/state"));
         assertThatThrownBy(() -> start(restored)).hasMessageContaining("repeat 'leme restore'");
         restore(file, restored);
-        start(restored, "--name=x");
+        Path config = Files.writeString(folder.resolve("config.yaml"), "name: x\n");
+        start(restored, "--config=" + config);
         assertThat(restored.sendAs(a.kubeconfig(), "GET", SECRETS, "").body())
                 .contains("saved")
                 .doesNotContain("lost")
