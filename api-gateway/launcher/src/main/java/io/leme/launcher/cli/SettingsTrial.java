@@ -11,7 +11,10 @@ import io.leme.launcher.machine.MachineContext;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.store.MemoryDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -22,16 +25,26 @@ import java.util.concurrent.TimeoutException;
 /// @param keys of this machine
 record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
     private static final long MAX_SECONDS = 45;
+    private static final String AUDIT_LOG = "--audit-log-path";
 
     /// The flags that would reach beyond the trial, or need more than one member.
     private static final String LEFT_OUT =
-            "--(archive-.*|audit-.*|.*tracing.*|workers|control-plane-endpoint|image-repository|token-ttl"
+            "--(archive-.*|.*tracing.*|workers|control-plane-endpoint|image-repository|token-ttl"
                     + "|disable-force-detach-on-timeout|cluster-cidr|controllers|shutdown-.*)";
 
     @Override
     public void check(UpSettings settings) {
         NamedFiles.check(settings);
         EmbeddedStore.check(settings, keys);
+        for (String log : settings.machine().flags().shared().getOrDefault(AUDIT_LOG, List.of())) {
+            Path existing = Path.of(log).toAbsolutePath();
+            while (Files.notExists(existing)) {
+                existing = Objects.requireNonNull(existing.getParent());
+            }
+            if (!log.equals("-") && !Files.isWritable(existing)) {
+                throw new StartupException(AUDIT_LOG + ": " + existing + " can't be written");
+            }
+        }
     }
 
     /// Starts a second store and gateway in memory, on which an administrator writes.
@@ -63,9 +76,13 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
 
     private static boolean run(CommandLine line) throws IOException, InterruptedException {
         try (var closer = new Closer()) {
+            Path directory = closer.add(MemoryDirectory.create()).data();
             line.forget("--data-dir");
-            line.assume(
-                    "--data-dir", List.of(closer.add(MemoryDirectory.create()).data().toString()));
+            line.assume("--data-dir", List.of(directory.toString()));
+            if (line.isGiven(AUDIT_LOG)) {
+                line.forget(AUDIT_LOG);
+                line.assume(AUDIT_LOG, List.of(directory.resolve("audit.log").toString()));
+            }
             for (String port : List.of("--secure-port", "--client-port", "--peer-port")) {
                 line.assume(port, List.of("0"));
             }

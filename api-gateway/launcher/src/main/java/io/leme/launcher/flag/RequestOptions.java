@@ -111,11 +111,13 @@ final class RequestOptions {
     }
 
     private static ShutdownSettings shutdown(CommandLine line, RequestLimits limits) {
+        // Ctrl-C ends `leme up` quickly, unless it is told how long requests may take.
+        boolean brief = line.command().name().equals("up") && !line.isGiven("--request-timeout");
         return new ShutdownSettings(
                 line.period("--shutdown-delay-duration"),
                 line.isOn("--shutdown-send-retry-after"),
                 line.period("--shutdown-watch-termination-grace-period"),
-                limits.timeout());
+                brief ? ShutdownSettings.AT_ONCE.drainTimeout() : limits.timeout());
     }
 
     private static ConnectionSettings connections(CommandLine line, List<SniCertificate> named) {

@@ -21,7 +21,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 
 /// A new machine's connection to a gateway of the cluster that its token pins.
 ///
@@ -104,9 +106,13 @@ record JoinClient(URI gateway, JoinToken token, X509Certificate authority) {
         var body =
                 HttpResponse.BodyHandlers.limiting(
                         HttpResponse.BodyHandlers.ofString(), MAX_RESPONSE_BYTES);
+        // By this name, a gateway presents the generated certificate also beside --tls-cert-file.
+        var tls = new SSLParameters();
+        tls.setServerNames(List.of(new SNIHostName("kubernetes")));
         try (HttpClient client =
                 HttpClient.newBuilder()
                         .sslContext(ClientTls.of(trusted, Optional.empty()))
+                        .sslParameters(tls)
                         .proxy(HttpClient.Builder.NO_PROXY)
                         .version(HttpClient.Version.HTTP_1_1)
                         .connectTimeout(CONNECT_TIMEOUT)

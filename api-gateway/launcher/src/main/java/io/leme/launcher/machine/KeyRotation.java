@@ -63,6 +63,9 @@ final class KeyRotation {
 
     /// Takes the next step, if that is possible now.
     Progress advance(Request request) throws IOException {
+        if (context.settings().simulationApi()) {
+            throw Admissions.conflict("the saved states of a simulated cluster need their key");
+        }
         SharedState shared = local.shared();
         synchronized (shared) {
             ClusterRecord record = local.read();
@@ -121,10 +124,11 @@ final class KeyRotation {
                 publish(providers, Step.NEW_KEY_READS);
             }
             case NEW_KEY_READS -> {
-                providers.addFirst(providers.removeLast());
+                providers.addFirst(requireKey(providers.removeLast()));
                 publish(providers, Step.NEW_KEY_WRITES);
             }
             case NEW_KEY_WRITES -> {
+                var _ = requireKey(providers.getFirst());
                 List<Entry> old = providers.subList(1, providers.size());
                 if (!rewriting.equals(now.id())) {
                     retire(old);
@@ -138,6 +142,14 @@ final class KeyRotation {
                 }
             }
         }
+    }
+
+    private static Entry requireKey(Entry provider) {
+        if (!(provider instanceof Entry.Key)) {
+            throw Admissions.conflict(
+                    "pki/encryption.yaml was edited during the rotation; undo that");
+        }
+        return provider;
     }
 
     /// If another machine has been faster, the next call goes on from its step.

@@ -60,7 +60,7 @@ final class SharedSettings {
     void follow(ClusterKeys keys) throws IOException {
         Optional<SealedValue.Version<Content>> version = stored.read(keys);
         Optional<MachineFiles.Installed> installed = files.settings();
-        if (version.isEmpty()) {
+        if (version.isEmpty() || files.isRehearsal()) {
             return;
         }
         String id = version.get().id();

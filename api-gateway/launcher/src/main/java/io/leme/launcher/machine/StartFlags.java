@@ -58,7 +58,7 @@ public record StartFlags(
                 new JoinOptions(line).keepNamesApart(configured);
             }
         }
-        SavedFlags stated = SavedFlags.of(line);
+        SavedFlags stated = SavedFlags.of(line).only(flag -> !SavedFlags.unsets(line, flag));
         Set<String> remembered = new TreeSet<>();
         if (!UpDataDirectory.isUnused(line)) {
             List<String> before = line.given();
@@ -103,7 +103,6 @@ public record StartFlags(
     private static Optional<SavedFlags> lastStart(CommandLine line, boolean clusterHasSettings)
             throws IOException {
         boolean hasFile = line.path(CONFIG).isPresent();
-
         boolean keepsShared = !clusterHasSettings && (!hasFile || files(line).hasJoined());
         return files(line)
                 .flags()

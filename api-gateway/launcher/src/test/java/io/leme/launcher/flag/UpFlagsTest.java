@@ -9,6 +9,11 @@ import io.leme.common.cli.StoreCommands;
 import io.leme.common.cli.UsageException;
 import io.leme.fixtures.SourceTree;
 import io.leme.gateway.config.AnonymousAccess;
+import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.BrowserSettings;
+import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.StorageSettings;
 import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.command.UpFlags;
 import java.io.IOException;
@@ -70,6 +75,18 @@ class UpFlagsTest {
         } catch (UsageException refused) {
             return refused.getMessage();
         }
+    }
+
+    @Test
+    void theDefaultsAreThoseOfACluster() {
+        UpSettings.Gateway gateway = ParsedFlags.up().gateway();
+
+        assertThat(gateway.serving())
+                .isEqualTo(ServingSettings.standardWith(BrowserSettings.CONSOLE));
+        assertThat(gateway.storage())
+                .isEqualTo(StorageSettings.of(EncryptionSettings.NONE, gateway.history()));
+        assertThat(gateway.api())
+                .isEqualTo(ApiSettings.ofCluster(false, ApiSettings.ServiceRouting.CLUSTER_IP));
     }
 
     @Test

@@ -40,6 +40,32 @@ class ClusterFormatTest {
     }
 
     @Test
+    void sharedSettingsKeepTheirFields() throws IOException {
+        assertRoundTrip(
+                "{\"id\":\"a\",\"keyGeneration\":1,\"nonce\":\"AA==\",\"sealed\":\"AQ==\"}",
+                SealedValue.Stored.class);
+        assertRoundTrip(
+                "{\"flags\":{\"--a\":[\"b\"]},\"files\":{\"--c\":\"AA==\"}}",
+                SharedSettings.Content.class);
+        assertRoundTrip(
+                "{\"id\":\"a\",\"flags\":{\"own\":{},\"shared\":{},\"files\":{}}}",
+                MachineFiles.Installed.class);
+        assertRoundTrip(
+                "{\"text\":\"a\",\"step\":\"NEW_KEY_READS\"}", SharedEncryption.Content.class);
+        assertRoundTrip(
+                "{\"id\":\"a\",\"step\":\"NEW_KEY_WRITES\"}", SharedEncryption.Installed.class);
+        assertRoundTrip(
+                """
+                {"name":"a","publicKey":"b","gateway":"https://a:6443",
+                 "settings":{"seen":"c","refusal":"","pending":[],"stated":["--d"],"remembered":[],
+                             "joined":true,"overridden":[]},
+                 "encryption":{"keys":{"fingerprints":{"/secrets":["identity"]}},"change":1,
+                               "generated":true,"fault":"","waits":false}}
+                """,
+                MachineFacts.class);
+    }
+
+    @Test
     void sealedKeysOpenOnlyOnTheirMachine() throws IOException {
         String sealed =
                 RecordJson.read(RECORD, ClusterRecord.class, "")
