@@ -76,7 +76,7 @@ record JoinClient(URI gateway, JoinToken token, X509Certificate authority) {
     <T extends Record> T post(String path, Application applicant, Class<T> type)
             throws IOException, InterruptedException {
         var request =
-                HttpRequest.newBuilder(gateway.resolve(path))
+                HttpRequest.newBuilder(ClientTls.byAddress(gateway.resolve(path)))
                         .header("Authorization", "Bearer " + token.text())
                         .header("Content-Type", "application/json")
                         .POST(HttpRequest.BodyPublishers.ofString(RecordJson.write(applicant)));

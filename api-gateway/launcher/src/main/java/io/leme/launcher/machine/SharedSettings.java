@@ -143,11 +143,15 @@ final class SharedSettings {
         Map<String, String> stated = start.stated().digests(data);
         // A file with shared settings claims to have all of them.
         boolean whole = start.configured().stream().anyMatch(SavedFlags::isShared);
+        // On a machine that has joined, the names of its file only add to the cluster's.
+        Set<String> unstated = files.hasJoined() ? Set.of("--tls-san") : Set.of();
         List<String> overridden =
                 files.settings().isEmpty()
                         ? List.of()
                         : SavedFlags.differences(stated, next).stream()
-                                .filter(flag -> whole || stated.containsKey(flag))
+                                .filter(flag ->
+                                        stated.containsKey(flag)
+                                                || (whole && !unstated.contains(flag)))
                                 .toList();
         return new MachineFacts.Settings(
                 seen,

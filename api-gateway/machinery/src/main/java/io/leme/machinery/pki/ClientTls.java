@@ -6,6 +6,10 @@ import io.leme.common.x509.ChainTrustManager;
 import io.leme.common.x509.ChainVerifier;
 import io.leme.common.x509.HandshakeTrustManager;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.Certificate;
@@ -113,6 +117,18 @@ public final class ClientTls {
         @Override
         public X509Certificate[] getAcceptedIssuers() {
             return new X509Certificate[0];
+        }
+    }
+
+    /// The URL with the address of its host, if that is known. Only then does the JDK's HTTP client
+    /// ask for the server name of its `SSLParameters`.
+    public static URI byAddress(URI url) {
+        try {
+            String address = InetAddress.getByName(url.getHost()).getHostAddress();
+            var server = new URI(url.getScheme(), null, address, url.getPort(), null, null, null);
+            return URI.create(url.toString().replaceFirst("^[^/]*//[^/]*", server.toString()));
+        } catch (UnknownHostException | URISyntaxException _) {
+            return url;
         }
     }
 }

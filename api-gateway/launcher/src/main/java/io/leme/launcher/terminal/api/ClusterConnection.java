@@ -7,6 +7,7 @@ import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -188,8 +189,7 @@ public final class ClusterConnection implements AutoCloseable {
             String server, ApiPath path, UnaryOperator<HttpRequest.Builder> details) {
         try {
             var request =
-                    HttpRequest.newBuilder(URI.create(server + path.text()))
-                            .timeout(REQUEST_TIMEOUT);
+                    HttpRequest.newBuilder(url(server + path.text())).timeout(REQUEST_TIMEOUT);
             headers.forEach((name, values) -> values.forEach(value -> request.header(name, value)));
             String authorization = connection.authorization().value();
             if (!authorization.isEmpty()) {
@@ -238,5 +238,10 @@ public final class ClusterConnection implements AutoCloseable {
         } catch (IOException _) {
             return Optional.empty();
         }
+    }
+
+    private URI url(String text) {
+        URI url = URI.create(text);
+        return client.sslParameters().getServerNames() == null ? url : ClientTls.byAddress(url);
     }
 }
