@@ -12,9 +12,15 @@ public sealed interface AuthenticationResult {
     /// The credentials are valid and identify the caller.
     ///
     /// @param audiences accepted audiences that the credentials are valid for
-    record Known(User user, List<String> audiences) implements AuthenticationResult {
+    /// @param revocation has to be asked before the user gets access
+    record Known(User user, List<String> audiences, RevocationCheck revocation)
+            implements AuthenticationResult {
         public Known {
             audiences = List.copyOf(audiences);
+        }
+
+        public Known(User user, List<String> audiences) {
+            this(user, audiences, RevocationCheck.NONE);
         }
 
         /// A caller whose credentials name no audience.

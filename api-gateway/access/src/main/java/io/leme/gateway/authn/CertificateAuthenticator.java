@@ -17,8 +17,8 @@ import java.util.function.Supplier;
 /// Authenticates callers by client certificate, as Kubernetes does: the subject's CN is the user,
 /// and each O is a group. A valid certificate without a CN counts as no credential.
 ///
-/// The certificate needs a chain for clients up to one of the current authorities. Revocation lists
-/// are not checked, as in Kubernetes.
+/// The certificate needs a chain for clients up to one of the current authorities. Kubernetes
+/// checks no revocation; here the verdict has a [RevocationCheck], whose answer is never cached.
 public final class CertificateAuthenticator implements Authenticator {
     /// Verified chains are cached for a while, because checking signatures takes longer than many
     /// requests.
@@ -29,15 +29,24 @@ public final class CertificateAuthenticator implements Authenticator {
     private volatile Map<List<X509Certificate>, Known> known = new ConcurrentHashMap<>();
     private final ClientAuthorities authorities;
     private final InstantSource clock;
+    private final RevocationCheck.Source revocations;
 
     /// A verified chain.
     ///
     /// @param until time at which it is verified again
     private record Known(AuthenticationResult verdict, Instant verified, Instant until) {}
 
-    /// @param authorities as for [ClientAuthorities]
     public CertificateAuthenticator(
             Supplier<List<X509Certificate>> authorities, InstantSource clock) {
+        this(authorities, RevocationCheck.Source.WITHOUT_LIST, clock);
+    }
+
+    /// @param authorities as for [ClientAuthorities]
+    public CertificateAuthenticator(
+            Supplier<List<X509Certificate>> authorities,
+            RevocationCheck.Source revocations,
+            InstantSource clock) {
+        this.revocations = revocations;
         this.authorities = new ClientAuthorities(authorities);
         this.clock = clock;
     }
@@ -79,7 +88,7 @@ public final class CertificateAuthenticator implements Authenticator {
         }
     }
 
-    private static AuthenticationResult user(CertificateSubject subject, X509Certificate own)
+    private AuthenticationResult user(CertificateSubject subject, X509Certificate own)
             throws GeneralSecurityException {
         if (subject.commonName().isEmpty()) {
             return new AuthenticationResult.Absent();
@@ -93,6 +102,8 @@ public final class CertificateAuthenticator implements Authenticator {
         String uid = uids.isEmpty() ? "" : uids.getFirst();
         return new AuthenticationResult.Known(
                 User.authenticated(subject.commonName(), uid, subject.organizations())
-                        .with(Map.of("authentication.kubernetes.io/credential-id", credential)));
+                        .with(Map.of("authentication.kubernetes.io/credential-id", credential)),
+                List.of(),
+                revocations.of(own));
     }
 }

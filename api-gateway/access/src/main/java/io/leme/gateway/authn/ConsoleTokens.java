@@ -51,7 +51,7 @@ public final class ConsoleTokens {
 
     /// Ends by either clock, because the time of day can be set back, and the monotonic clock
     /// stands still while a machine sleeps.
-    private record Grant(User user, Instant expires, long endNanos) {}
+    private record Grant(User user, RevocationCheck revocation, Instant expires, long endNanos) {}
 
     public ConsoleTokens(InstantSource clock, LongSupplier nanoTime, SecureRandom random) {
         this.clock = clock;
@@ -69,21 +69,26 @@ public final class ConsoleTokens {
     }
 
     /// Returns the token of a new link.
-    public synchronized String link(User user) {
-        return issue(links, grant(user, LINK_LIFETIME));
+    ///
+    /// @param revocation of the credentials that have asked for it; it ends the session too
+    public synchronized String link(User user, RevocationCheck revocation) {
+        return issue(links, grant(user, revocation, LINK_LIFETIME));
     }
 
     /// The user of a valid link or session. It does not use a link up.
     public synchronized Optional<User> holder(String token) {
         String digest = Digests.sha256Hex(token);
-        return valid(links.get(digest)).or(() -> valid(sessions.get(digest)));
+        return valid(links.get(digest)).or(() -> valid(sessions.get(digest))).map(Grant::user);
     }
 
     /// Uses a link up; empty if it is unknown, used or expired.
     public synchronized Optional<Session> signIn(String linkToken) {
         return valid(links.remove(Digests.sha256Hex(linkToken)))
-                .map(user -> user.with(Map.of(SESSION_KEY, List.of("true"))))
-                .map(user -> grant(user, SESSION_LIFETIME))
+                .map(link ->
+                        grant(
+                                link.user().with(Map.of(SESSION_KEY, List.of("true"))),
+                                link.revocation(),
+                                SESSION_LIFETIME))
                 .map(grant -> new Session(issue(sessions, grant), grant.user(), grant.expires()));
     }
 
@@ -102,20 +107,24 @@ public final class ConsoleTokens {
 
     private synchronized AuthenticationResult authenticate(String token) {
         return valid(sessions.get(Digests.sha256Hex(token)))
-                .<AuthenticationResult>map(AuthenticationResult.Known::new)
+                .<AuthenticationResult>map(grant ->
+                        new AuthenticationResult.Known(grant.user(), List.of(), grant.revocation()))
                 .orElse(AuthenticationResult.INVALID_TOKEN);
     }
 
-    private Optional<User> valid(@Nullable Grant grant) {
+    private Optional<Grant> valid(@Nullable Grant grant) {
         return Optional.ofNullable(grant)
                 .filter(each -> clock.instant().isBefore(each.expires()))
                 .filter(each -> nanoTime.getAsLong() - each.endNanos() < 0)
-                .map(Grant::user);
+                .filter(each -> each.revocation().status() != RevocationCheck.Status.REVOKED);
     }
 
-    private Grant grant(User user, Duration lifetime) {
+    private Grant grant(User user, RevocationCheck revocation, Duration lifetime) {
         return new Grant(
-                user, clock.instant().plus(lifetime), nanoTime.getAsLong() + lifetime.toNanos());
+                user,
+                revocation,
+                clock.instant().plus(lifetime),
+                nanoTime.getAsLong() + lifetime.toNanos());
     }
 
     private String issue(SequencedMap<String, Grant> table, Grant grant) {

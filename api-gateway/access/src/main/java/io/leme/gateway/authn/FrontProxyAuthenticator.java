@@ -21,7 +21,7 @@ public record FrontProxyAuthenticator(CertificateAuthenticator proxies, List<Str
         User user = credentials.proxiedUser().get();
         AuthenticationResult proxy = proxies.authenticate(credentials);
         return switch (proxy) {
-            case AuthenticationResult.Known(User holder, _) -> believe(holder.name(), user);
+            case AuthenticationResult.Known(User holder, _, _) -> believe(holder.name(), user);
             // The certificate is valid, but has no common name.
             case AuthenticationResult.Absent _ -> believe("", user);
             case AuthenticationResult.Refused _, AuthenticationResult.AnonymousOn _ -> proxy;

@@ -21,7 +21,7 @@ class ConsoleTokensTest {
 
     @Test
     void aLinkStartsOneSessionOfItsUser() {
-        String link = tokens.link(ALICE);
+        String link = tokens.link(ALICE, RevocationCheck.NONE);
 
         String session = tokens.signIn(link).orElseThrow().token();
 
@@ -33,16 +33,19 @@ class ConsoleTokensTest {
 
     @Test
     void aLinkIsNoSessionAndASessionNoLink() {
-        String session = tokens.signIn(tokens.link(ALICE)).orElseThrow().token();
+        String session =
+                tokens.signIn(tokens.link(ALICE, RevocationCheck.NONE)).orElseThrow().token();
 
-        assertThat(authenticate(tokens.link(ALICE))).isEqualTo(AuthenticationResult.INVALID_TOKEN);
+        assertThat(authenticate(tokens.link(ALICE, RevocationCheck.NONE)))
+                .isEqualTo(AuthenticationResult.INVALID_TOKEN);
         assertThat(tokens.signIn(session)).isEmpty();
     }
 
     @Test
     void linksAndSessionsExpire() {
-        String link = tokens.link(ALICE);
-        String session = tokens.signIn(tokens.link(ALICE)).orElseThrow().token();
+        String link = tokens.link(ALICE, RevocationCheck.NONE);
+        String session =
+                tokens.signIn(tokens.link(ALICE, RevocationCheck.NONE)).orElseThrow().token();
 
         now = Instant.EPOCH.plus(ConsoleTokens.LINK_LIFETIME);
         assertThat(tokens.signIn(link)).isEmpty();
@@ -55,7 +58,7 @@ class ConsoleTokensTest {
     @Test
     void theOldestLinkMakesRoom() {
         List<String> links =
-                Stream.generate(() -> tokens.link(ALICE))
+                Stream.generate(() -> tokens.link(ALICE, RevocationCheck.NONE))
                         .limit(ConsoleTokens.MAX_TOKENS + 1)
                         .toList();
 
@@ -65,7 +68,8 @@ class ConsoleTokensTest {
 
     @Test
     void aClockThatIsSetBackProlongsNoSession() {
-        String session = tokens.signIn(tokens.link(ALICE)).orElseThrow().token();
+        String session =
+                tokens.signIn(tokens.link(ALICE, RevocationCheck.NONE)).orElseThrow().token();
 
         now = now.minus(Duration.ofDays(730));
         assertThat(tokens.holder(session)).isPresent();

@@ -1,6 +1,7 @@
 package io.leme.gateway.http;
 
 import io.leme.gateway.audit.RequestAudit;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
@@ -37,6 +38,7 @@ public final class Exchange {
     private final List<HttpField> responseFields = new ArrayList<>(2);
     private @Nullable RequestInfo info;
     private User user = User.ANONYMOUS;
+    private RevocationCheck revocation = RevocationCheck.NONE;
     private @Nullable User impersonator;
     private @Nullable UnaryOperator<Resource> resourceDecorator;
     private boolean served;
@@ -75,6 +77,15 @@ public final class Exchange {
     /// The caller; anonymous until the authentication filter has run.
     public User user() {
         return user;
+    }
+
+    /// That of the caller's credentials.
+    public RevocationCheck revocation() {
+        return revocation;
+    }
+
+    public void setRevocation(RevocationCheck check) {
+        revocation = check;
     }
 
     /// The caller that impersonates [#user]; empty without impersonation.

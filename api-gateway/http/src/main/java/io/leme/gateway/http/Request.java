@@ -1,9 +1,11 @@
 package io.leme.gateway.http;
 
 import io.leme.gateway.authn.Credentials;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.http.request.Query;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -19,6 +21,7 @@ import java.util.stream.Collectors;
 /// @param credentials client certificates and bearer token
 /// @param remote the caller's address, for logs
 /// @param body reads the body, blocking; throws an `ApiException` if it is too large
+/// @param connection has the request's connection closed when a check no longer passes
 public record Request(
         String method,
         String target,
@@ -28,7 +31,23 @@ public record Request(
         Supplier<Set<String>> headerNames,
         Credentials credentials,
         String remote,
-        Supplier<byte[]> body) {
+        Supplier<byte[]> body,
+        Consumer<RevocationCheck> connection) {
+
+    /// A request that has no connection.
+    public Request(
+            String method,
+            String target,
+            String path,
+            Query query,
+            Function<String, List<String>> header,
+            Supplier<Set<String>> headerNames,
+            Credentials credentials,
+            String remote,
+            Supplier<byte[]> body) {
+        this(method, target, path, query, header, headerNames, credentials, remote, body, _ -> {});
+    }
+
     /// A copy with other credentials, and without some header fields.
     ///
     /// @param hidden is asked with names in lower case
@@ -45,7 +64,8 @@ public record Request(
                                 .collect(Collectors.toUnmodifiableSet()),
                 other,
                 remote,
-                body);
+                body,
+                connection);
     }
 
     /// The first value of a header field, empty if absent.

@@ -136,7 +136,9 @@ public final class UpCommand implements CommandRunner.Command {
             first.watch(closer.add(gateway));
             int port = gateway.address().getPort();
             var routes =
-                    afterGateway.add(new ClusterRoutes(machine.with(port, gateway::encryption)));
+                    afterGateway.add(
+                            new ClusterRoutes(
+                                    machine.with(port, gateway::encryption), System::nanoTime));
             gateway.add(routes.routes());
             gateway.addCheck(new HealthCheck("encryption-keys", routes::fault));
             var endpoints = new UpEndpoints(String.join(",", store.urls()), url(settings, port));

@@ -150,8 +150,8 @@ final class UpKeys implements MachineContext.Keys {
     }
 
     @Override
-    public synchronized String kubeconfig(String server, CertificateProfile user, Duration validity)
-            throws IOException {
+    public synchronized MachineContext.UserKubeconfig kubeconfig(
+            String server, CertificateProfile user, Duration validity) throws IOException {
         if (!SignerKeys.existIn(data.keys())) {
             var _ = clientAuthorities(true);
             try {
@@ -161,7 +161,9 @@ final class UpKeys implements MachineContext.Keys {
             }
         }
         Identity issued = SignerKeys.in(data.keys()).keys().issue(user, validity);
-        return Kubeconfig.ofUser(
-                server, serverName(), certificates.authority(), user.commonName(), issued);
+        return new MachineContext.UserKubeconfig(
+                Kubeconfig.ofUser(
+                        server, serverName(), certificates.authority(), user.commonName(), issued),
+                issued.certificate());
     }
 }

@@ -51,16 +51,22 @@ public final class AdminCommands {
 
     private static final CommandSpec KUBECONFIG =
             new CommandSpec(
-                    "kubeconfig USER",
-                    "Print a kubeconfig with a new certificate for a user",
+                    "kubeconfig [USER]",
+                    "Print a kubeconfig for a user, or list or revoke certificates",
                     """
                     The user has the rights that RBAC gives, and no access to the store.
-                    Only replacing the CA revokes the certificate.
+                    A revocation holds on all gateways within 10 s, also for open connections.
                     $ leme kubeconfig alice --group developers > alice.kubeconfig
+                    $ leme kubeconfig --list
+                    $ leme kubeconfig --revoke alice
                     * --group NAME  Group of the user. May be repeated.
                     * --ttl DURATION = 8760h  Lifetime of the certificate.
                     * --server URL  Address in the kubeconfig (default: that of
                         --control-plane-endpoint, or else of the gateway).
+                    * --list  List the issued certificates that have not expired.
+                    * --revoke SERIAL_OR_USER  Revoke one certificate, or all that a user has so
+                        far, listed or not.
+                    * -o --output table|json = table  Output format of --list.
                     """
                             + SharedFlags.KUBECONFIG);
 

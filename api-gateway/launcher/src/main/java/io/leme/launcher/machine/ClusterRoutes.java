@@ -29,11 +29,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The paths below `/leme/cluster/`. A machine that has never been asked to invite or to replace
-/// its keys stores nothing about its cluster.
+/// The paths below `/leme/cluster/`. A machine that has never been asked to invite, to replace its
+/// keys, or to issue or revoke a certificate stores nothing about its cluster.
 ///
 /// Threads: any.
 public final class ClusterRoutes implements AutoCloseable {
@@ -45,6 +46,8 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private final MachineContext context;
     private final Closer closer = new Closer();
+    private final LemeClient client;
+    private final Revocations revocations;
     private volatile Optional<LocalMachine> local = Optional.empty();
 
     private interface Route {
@@ -66,35 +69,47 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private record UserCredentials(String kubeconfig) {}
 
-    public ClusterRoutes(MachineContext context) throws IOException {
+    private record RevocationRequest(String target) {}
+
+    public ClusterRoutes(MachineContext context, LongSupplier nanoTime) throws IOException {
         this.context = context;
         if (context.isWritable() && new MachineFiles(context.settings().data()).key().isPresent()) {
             var _ = local();
         }
+        this.client = closer.add(context.store().get());
+        this.revocations = closer.add(new Revocations(context, client, nanoTime));
     }
 
     public ProgramRoutes routes() {
         return new ProgramRoutes(
-                Map.of(
-                        "/leme/cluster/status",
-                        handler("GET", _ -> report().with(LastBackup.read(context))),
-                        "/leme/cluster/invitations",
-                        forAdministrators(this::invite),
-                        "/leme/cluster/removals",
-                        forAdministrators(this::remove),
-                        "/leme/cluster/settings",
-                        forAdministrators(exchange ->
-                                settings().apply(body(exchange, SettingsChange.Request.class))),
-                        "/leme/cluster/settings/show",
-                        forAdministrators(_ -> settings().show()),
-                        "/leme/cluster/encryption/rotate",
-                        forAdministrators(this::rotate),
-                        "/leme/cluster/kubeconfigs",
-                        forAdministrators(this::kubeconfig),
-                        "/leme/cluster/ca/replace",
-                        forAdministrators(_ -> advanceTo(Phase.NEW_KEYS_SIGN)),
-                        "/leme/cluster/ca/finish",
-                        forAdministrators(_ -> advanceTo(Phase.NO_REPLACEMENT))),
+                Map.ofEntries(
+                        Map.entry(
+                                "/leme/cluster/status",
+                                handler("GET", _ -> report().with(LastBackup.read(context)))),
+                        Map.entry("/leme/cluster/invitations", forAdministrators(this::invite)),
+                        Map.entry("/leme/cluster/removals", forAdministrators(this::remove)),
+                        Map.entry(
+                                "/leme/cluster/settings",
+                                forAdministrators(exchange ->
+                                        settings()
+                                                .apply(
+                                                        body(
+                                                                exchange,
+                                                                SettingsChange.Request.class)))),
+                        Map.entry(
+                                "/leme/cluster/settings/show",
+                                forAdministrators(_ -> settings().show())),
+                        Map.entry(
+                                "/leme/cluster/encryption/rotate", forAdministrators(this::rotate)),
+                        Map.entry("/leme/cluster/kubeconfigs", forAdministrators(this::kubeconfig)),
+                        Map.entry("/leme/cluster/certificates", handler("GET", this::certificates)),
+                        Map.entry("/leme/cluster/revocations", forAdministrators(this::revoke)),
+                        Map.entry(
+                                "/leme/cluster/ca/replace",
+                                forAdministrators(_ -> advanceTo(Phase.NEW_KEYS_SIGN))),
+                        Map.entry(
+                                "/leme/cluster/ca/finish",
+                                forAdministrators(_ -> advanceTo(Phase.NO_REPLACEMENT)))),
                 Map.of(
                         JoinProtocol.GREETING, handler("GET", _ -> greeting()),
                         JoinProtocol.CHECK,
@@ -107,7 +122,8 @@ public final class ClusterRoutes implements AutoCloseable {
                                         exchange -> forApplicant(exchange, Admissions::join))),
                 Optional.of(
                         new ClusterMetrics(
-                                () -> report().counts(), () -> LastBackup.read(context).time())));
+                                () -> report().counts(), () -> LastBackup.read(context).time())),
+                revocations);
     }
 
     private MachinesReport report() {
@@ -170,12 +186,33 @@ public final class ClusterRoutes implements AutoCloseable {
             throw invalid("the server is not of the form https://HOST:PORT");
         }
         // Without a quorum, the roles that have allowed this request may be revoked.
-        try (LemeClient client = context.store().get()) {
-            var _ = client.maintenance().members(/* linearizable= */ true);
-        }
+        var _ = client.maintenance().members(/* linearizable= */ true);
         var profile = CertificateProfile.person(user.name(), user.groups().toArray(String[]::new));
-        return new UserCredentials(
-                context.keys().kubeconfig(server, profile, lifetime(user.ttlSeconds())));
+        var issued = context.keys().kubeconfig(server, profile, lifetime(user.ttlSeconds()));
+        userCertificates().record(issued.certificate(), profile);
+        return new UserCredentials(issued.text());
+    }
+
+    private Record certificates(Exchange exchange) throws IOException {
+        requireAdministrator(exchange);
+        return userCertificates().list();
+    }
+
+    private Record revoke(Exchange exchange) throws IOException {
+        String target = body(exchange, RevocationRequest.class).target();
+        if (!target.matches("\\P{Cntrl}{1,512}")) {
+            throw invalid("a serial or user has 1 to 512 characters, and no control characters");
+        }
+        return userCertificates().revoke(target, exchange.revocation());
+    }
+
+    private UserCertificates userCertificates() throws IOException {
+        ClusterRecord record = local.isPresent() ? local().read() : ClusterRecord.EMPTY;
+        return new UserCertificates(
+                context,
+                client,
+                revocations,
+                record.without(each -> each.peerUrl().equals(context.peerUrl())).machines());
     }
 
     /// The permission for the path is not enough, because these routes give full control.
@@ -183,11 +220,7 @@ public final class ClusterRoutes implements AutoCloseable {
         return handler(
                 "POST",
                 exchange -> {
-                    if (!(exchange.decide(EVERYTHING) instanceof Decision.Allowed)
-                            || !exchange.isImpersonationAllowed(EVERYTHING)) {
-                        throw ApiErrors.of(
-                                StatusReason.FORBIDDEN, "only a cluster administrator may do this");
-                    }
+                    requireAdministrator(exchange);
                     // A page of another site can send other types with a browser's certificate.
                     if (!exchange.request().header("content-type").startsWith("application/json")) {
                         throw ApiErrors.of(
@@ -198,6 +231,13 @@ public final class ClusterRoutes implements AutoCloseable {
                     }
                     return route.answer(exchange);
                 });
+    }
+
+    private static void requireAdministrator(Exchange exchange) {
+        if (!(exchange.decide(EVERYTHING) instanceof Decision.Allowed)
+                || !exchange.isImpersonationAllowed(EVERYTHING)) {
+            throw ApiErrors.of(StatusReason.FORBIDDEN, "only a cluster administrator may do this");
+        }
     }
 
     private Record forApplicant(Exchange exchange, JoinStep step) throws IOException {

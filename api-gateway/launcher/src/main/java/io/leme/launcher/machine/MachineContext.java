@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -40,9 +41,12 @@ public record MachineContext(
         void replace(PeriodicTask.Task task) throws IOException;
 
         /// A kubeconfig with a new certificate that only gateways accept.
-        String kubeconfig(String server, CertificateProfile user, Duration validity)
+        UserKubeconfig kubeconfig(String server, CertificateProfile user, Duration validity)
                 throws IOException;
     }
+
+    /// A kubeconfig, and the certificate in it.
+    public record UserKubeconfig(String text, X509Certificate certificate) {}
 
     /// Both methods throw a [io.leme.gateway.server.StartupException] with what is wrong.
     public interface Checks {

@@ -16,10 +16,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// `leme member`, `leme ca` and `leme kubeconfig`. Results go to the output, and advice to the
-/// errors.
+/// `leme member` and `leme ca`. Results go to the output, and advice to the errors.
 final class AdminCommand extends ApiCommand {
     private static final int MAX_WAITED_SECONDS = 90;
 
@@ -38,17 +38,6 @@ final class AdminCommand extends ApiCommand {
                 terminal.out().line(Printable.of("Removed " + name + "."));
                 terminal.note(
                         "Its disk has the cluster's keys: wipe it, or run 'leme ca replace'.");
-            }
-            case "kubeconfig" -> {
-                withLifetime(body)
-                        .put("name", line.operands().getFirst())
-                        .put("server", line.text("--server"));
-                line.all("--group").forEach(body.putArray("groups")::add);
-                post(api, "kubeconfigs", body)
-                        .path("kubeconfig")
-                        .asText()
-                        .lines()
-                        .forEach(each -> terminal.out().line(Printable.of(each)));
             }
             case "ca replace" -> {
                 awaitMachines(terminal, api, "ca/replace");
@@ -120,8 +109,13 @@ final class AdminCommand extends ApiCommand {
     }
 
     static ObjectNode post(ClusterConnection api, String path, ObjectNode body) {
+        return call(api, path, whole -> api.post(whole, body));
+    }
+
+    static ObjectNode call(
+            ClusterConnection api, String path, Function<ApiPath, ObjectNode> request) {
         try {
-            return api.post(new ApiPath("/leme/cluster/" + path), body);
+            return request.apply(new ApiPath("/leme/cluster/" + path));
         } catch (RefusedRequest refused) {
             throw refused.code() == HttpURLConnection.HTTP_NOT_FOUND
                     ? new TerminalFailure(

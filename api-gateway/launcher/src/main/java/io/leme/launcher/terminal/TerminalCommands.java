@@ -155,6 +155,7 @@ public final class TerminalCommands {
                     "settings apply",
                     "encryption rotate" ->
                     new SettingsCommand(line);
+            case "kubeconfig" -> new KubeconfigCommand(line);
             default -> new AdminCommand(line);
         };
     }

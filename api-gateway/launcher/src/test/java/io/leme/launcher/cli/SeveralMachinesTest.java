@@ -64,10 +64,13 @@ class SeveralMachinesTest {
                                 .getSubjectAlternativeNames())
                 .contains(List.of(2, "api.example"));
 
+        c.leme().output("kubeconfig early");
         whileWriting(d, () -> b.leme().output("ca replace"));
         assertThat(d.sendAs(stolen, "GET", SECRETS + "/old", "").statusCode()).isEqualTo(200);
         String renewed = c.leme().output("kubeconfig root --group system:masters");
         whileWriting(d, () -> c.leme().output("ca finish --yes"));
+        assertThat(d.leme().output("kubeconfig --list"))
+                .containsPattern("early .* ca-replaced\n.* root .* valid");
         for (TestMachine each : List.of(b, c, d)) {
             // The client shows no certificate of a CA that the server does not name.
             assertThat(each.sendAs(stolen, "GET", SECRETS, "").body()).contains("system:anonymous");

@@ -13,14 +13,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds out which authority issued a certificate of the [PkiDirectory].
-final class IssuerCheck {
+public final class IssuerCheck {
     private static final Logger LOG = LoggerFactory.getLogger(IssuerCheck.class);
 
     private IssuerCheck() {}
 
     /// Compares the key identifiers in both certificates, which takes less of a start than the
     /// first verification of a signature. Verifies the signature if one of them has none.
-    static boolean isIssuedBy(X509Certificate certificate, X509Certificate authority) {
+    public static boolean isIssuedBy(X509Certificate certificate, X509Certificate authority) {
         byte @Nullable [] issuer = issuerKey(certificate);
         byte @Nullable [] key = ownKey(authority);
         if (issuer == null || key == null) {

@@ -5,17 +5,21 @@ import io.leme.common.tls.Identity;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateHolder;
 
 /// Signs certificate requests, with the validity periods of Kubernetes.
 public final class RequestSigner {
@@ -78,6 +82,18 @@ public final class RequestSigner {
             throw new PkiException(
                     "can't create a certificate for " + request.subject().commonName(), e);
         }
+    }
+
+    /// When [#sign] made a certificate, by the signer's clock; empty if it has another origin. The
+    /// order of the extensions tells them apart: [CertificateAuthority] begins with the
+    /// constraints, and backdates by another time.
+    public static Optional<Instant> signingTime(X509Certificate certificate)
+            throws CertificateException {
+        List<?> order = new JcaX509CertificateHolder(certificate).getExtensionOIDs();
+        var own = List.of(Extension.extendedKeyUsage, Extension.basicConstraints);
+        return Collections.indexOfSubList(order, own) < 0
+                ? Optional.empty()
+                : Optional.of(certificate.getNotBefore().toInstant().plus(BACKDATED));
     }
 
     private void addExtensions(CertificateBuilder builder, List<String> usages) throws IOException {

@@ -152,6 +152,21 @@ class CertificateRequestTest {
     }
 
     @Test
+    void onlyTheCertificateOfARequestHasASigningTime() throws Exception {
+        var request = CertificateRequest.parse(field(pem(signed(EVE))));
+        var signer = new RequestSigner(AUTHORITY, new SecureRandom());
+        Instant now = AUTHORITY.certificate().getNotAfter().toInstant().minusSeconds(60);
+        List<String> usages = List.of("digital signature", "client auth");
+        Identity issued =
+                new CertificateAuthority(AUTHORITY, new SecureRandom())
+                        .issue(CertificateProfile.client("eve"), now);
+
+        assertThat(RequestSigner.signingTime(signer.sign(request, usages, now, Duration.ofDays(1))))
+                .hasValue(now);
+        assertThat(RequestSigner.signingTime(issued.certificate())).isEmpty();
+    }
+
+    @Test
     void aCertificateEndsWithItsAuthorityWhichSignsNothingAfterThat() throws Exception {
         var request = CertificateRequest.parse(field(pem(signed(EVE))));
         var signer = new RequestSigner(AUTHORITY, new SecureRandom());

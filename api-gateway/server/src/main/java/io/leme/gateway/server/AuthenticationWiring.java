@@ -6,6 +6,7 @@ import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
 import io.leme.gateway.authn.CertificateAuthenticator;
 import io.leme.gateway.authn.FrontProxyAuthenticator;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenObjects;
 import io.leme.gateway.authn.TokenScope;
@@ -67,10 +68,14 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         trust.believedProxy()
                 .map(proxy ->
                         new FrontProxyAuthenticator(
-                                certificates(proxy.authority(), context), proxy.names()))
+                                certificates(
+                                        proxy.authority(),
+                                        RevocationCheck.Source.WITHOUT_LIST,
+                                        context),
+                                proxy.names()))
                 .ifPresent(authenticators::add);
         trust.clientAuthority()
-                .map(file -> certificates(file, context))
+                .map(file -> certificates(file, context.revocations(), context))
                 .ifPresent(authenticators::add);
         trust.tokens()
                 .map(file -> CredentialFiles.tokenFile(file, scope))
@@ -85,9 +90,11 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     }
 
     /// Verifies certificates by the authorities that a file has at the time.
-    private static CertificateAuthenticator certificates(Path file, WiringContext context) {
+    private static CertificateAuthenticator certificates(
+            Path file, RevocationCheck.Source revocations, WiringContext context) {
         var authorities = ReloadedFile.certificates(file);
-        var authenticator = new CertificateAuthenticator(authorities, context.wallClock());
+        var authenticator =
+                new CertificateAuthenticator(authorities, revocations, context.wallClock());
         context.closer().add(authorities.follow("authorities", _ -> authenticator.forget()));
         return authenticator;
     }

@@ -223,7 +223,8 @@ public final class GatewayServer implements AutoCloseable {
                             checks.lifecycle(),
                             new Closer(),
                             gate,
-                            egress);
+                            egress,
+                            programRoutes.revocations());
             return serve(
                     closer.add(ApiWiring.open(settings, address().getPort(), context)), extend);
         } catch (IOException | RuntimeException e) {

@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.telemetry.ClusterMetrics;
 import java.util.Map;
@@ -10,11 +11,15 @@ import java.util.function.UnaryOperator;
 ///
 /// @param authorized by path; behind authentication and authorization
 /// @param open by path; audited, but they have to check credentials themselves
+/// @param revocations of the client certificates that these paths issue
 public record ProgramRoutes(
         Map<String, Handler> authorized,
         Map<String, Handler> open,
-        Optional<ClusterMetrics> metrics) {
-    static final ProgramRoutes NONE = new ProgramRoutes(Map.of(), Map.of(), Optional.empty());
+        Optional<ClusterMetrics> metrics,
+        RevocationCheck.Source revocations) {
+    static final ProgramRoutes NONE =
+            new ProgramRoutes(
+                    Map.of(), Map.of(), Optional.empty(), RevocationCheck.Source.WITHOUT_LIST);
 
     Handler beside(Handler routes) {
         return exchange ->

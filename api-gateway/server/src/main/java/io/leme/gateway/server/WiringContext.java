@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
@@ -19,6 +20,7 @@ import java.util.function.LongSupplier;
 /// @param closer receives all that a stage starts
 /// @param gate that controllers and writes pass
 /// @param egress the proxies of outbound connections
+/// @param revocations of client certificates
 record WiringContext(
         KindSchemas schemas,
         MemoryBudget memory,
@@ -29,4 +31,5 @@ record WiringContext(
         Lifecycle lifecycle,
         Closer closer,
         WorkGate gate,
-        EgressSelector egress) {}
+        EgressSelector egress,
+        RevocationCheck.Source revocations) {}

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.ConsoleTokens;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
@@ -50,7 +51,7 @@ public final class WebConsole {
     /// A new link for a user, without scheme and host. Its token is in the fragment, which browsers
     /// send to no server.
     public String link(User user) {
-        return ROOT + "#token=" + tokens.link(user);
+        return ROOT + "#token=" + tokens.link(user, RevocationCheck.NONE);
     }
 
     /// Accepts the tokens of sessions too.
@@ -112,7 +113,9 @@ public final class WebConsole {
                             + " impersonation nor a session of the console");
         }
         return created(
-                JsonNodeFactory.instance.objectNode().put("token", tokens.link(exchange.user())));
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("token", tokens.link(exchange.user(), exchange.revocation())));
     }
 
     /// Names the user who signs in or out. Signing out of a session that has ended is no error.

@@ -56,7 +56,8 @@ record ArmeriaCall(
                 this::headerNames,
                 new Credentials(TlsTermination.clientCertificates(context), token()),
                 context.remoteAddress().toString(),
-                body);
+                body,
+                check -> RevocationWatch.add(context, check));
     }
 
     private static String queryOf(String target) {

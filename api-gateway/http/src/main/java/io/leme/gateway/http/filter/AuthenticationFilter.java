@@ -3,6 +3,7 @@ package io.leme.gateway.http.filter;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.Credentials;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.authz.BuiltInRules;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
@@ -10,6 +11,7 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -33,18 +35,41 @@ record AuthenticationFilter(Authenticator authenticator) implements Filter {
     @Override
     public Reply handle(Exchange exchange, Handler next) {
         switch (authenticate(exchange)) {
-            case AuthenticationResult.Known(var user, _) -> exchange.setUser(user);
+            case AuthenticationResult.Known(var user, _, var revocation) -> {
+                requireNotRevoked(exchange, revocation);
+                exchange.setUser(user);
+            }
             case AuthenticationResult.Absent _ when isOpen(exchange) -> {}
             case AuthenticationResult.AnonymousOn(var paths)
                     when paths.contains(exchange.request().path()) -> {}
             case AuthenticationResult.Absent _, AuthenticationResult.AnonymousOn _ ->
                     throw ApiErrors.unauthorized();
-            case AuthenticationResult.Refused(String reason) -> {
-                LOG.info("Refused a caller from {}: {}", exchange.request().remote(), reason);
-                throw ApiErrors.unauthorized();
-            }
+            case AuthenticationResult.Refused(String reason) -> throw refusal(exchange, reason);
         }
         return next.handle(exchange);
+    }
+
+    /// Every protocol passes here with every request, so neither a connection nor a resumed TLS
+    /// session keeps a verdict.
+    private static void requireNotRevoked(Exchange exchange, RevocationCheck revocation) {
+        if (revocation.equals(RevocationCheck.NONE)) {
+            return;
+        }
+        switch (revocation.status()) {
+            case REVOKED -> throw refusal(exchange, "the certificate is revoked");
+            case UNKNOWN ->
+                    throw ApiErrors.retryLater(
+                            "the store has not confirmed that the certificate is not revoked");
+            case GOOD -> {
+                exchange.setRevocation(revocation);
+                exchange.request().connection().accept(revocation);
+            }
+        }
+    }
+
+    private static ApiException refusal(Exchange exchange, String reason) {
+        LOG.info("Refused a caller from {}: {}", exchange.request().remote(), reason);
+        return ApiErrors.unauthorized();
     }
 
     /// A token in a WebSocket subprotocol counts if no other credential is valid.
@@ -56,7 +81,7 @@ record AuthenticationFilter(Authenticator authenticator) implements Filter {
             exchange.warn(SPACE_WARNING);
         }
         AuthenticationResult result = authenticate(request.credentials());
-        if (result instanceof AuthenticationResult.Known(var user, _)
+        if (result instanceof AuthenticationResult.Known(var user, _, _)
                 && !user.equals(User.ANONYMOUS)) {
             return result;
         }

@@ -3,6 +3,7 @@ package io.leme.gateway.keys.space;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
+import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
@@ -62,7 +63,8 @@ public final class KeyFilters {
     /// The user of valid credentials. It decides nothing: the filters authenticate again.
     public Optional<User> identify(Request request) {
         return authenticator.authenticate(request.credentials())
-                                instanceof AuthenticationResult.Known(var user, _)
+                                instanceof AuthenticationResult.Known(var user, _, var revocation)
+                        && revocation.status() == RevocationCheck.Status.GOOD
                         && !user.equals(User.ANONYMOUS)
                 ? Optional.of(user)
                 : Optional.empty();
