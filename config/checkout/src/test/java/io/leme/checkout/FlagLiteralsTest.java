@@ -27,7 +27,8 @@ class FlagLiteralsTest {
         "raft-store/server, store/cli/snapshot, (snapshot|import) .*|promote",
         "api-gateway/launcher, launcher/flag, up|gateway",
         "api-gateway/launcher, launcher/terminal,"
-                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig|(member|ca|kv|settings|encryption) .*"
+                + " log|get|diff|undo|top|console|status|put|del|watch|kubeconfig"
+                + "|(member|ca|kv|settings|encryption) .*"
     })
     void aPackageReadsExactlyTheFlagsOfItsCommands(String module, String folder, String commands)
             throws IOException {

@@ -3,7 +3,6 @@ package io.leme.gateway.encryption;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
 import io.leme.gateway.encryption.cipher.Secretbox;
 import io.leme.machinery.pki.AtomicFiles;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ public final class GeneratedKeyFile {
     /// Writes the file with a new key, unless it exists.
     ///
     /// @param file in an existing folder that no other process writes
-    /// @throws UncheckedIOException if it can't be written
+    /// @throws java.io.UncheckedIOException if it can't be written
     public static void createIfAbsent(Path file) {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
             write(file, text(List.of(newKey("key1", new SecureRandom()), new Entry.Unencrypted())));

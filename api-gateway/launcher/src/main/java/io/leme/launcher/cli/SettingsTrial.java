@@ -25,6 +25,10 @@ import java.util.concurrent.TimeoutException;
 /// @param keys of this machine
 record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
     private static final long MAX_SECONDS = 45;
+    private static final String OBJECT =
+            """
+            {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"trial"},"data":{"a":"%s"}}
+            """;
     private static final String AUDIT_LOG = "--audit-log-path";
 
     /// The flags that would reach beyond the trial, or need more than one member.
@@ -57,7 +61,10 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
         try {
             var _ = trial.get(MAX_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException failed) {
-            throw lockOut(String.valueOf(failed.getCause().getMessage()), failed);
+            throw lockOut(
+                    String.valueOf(
+                            Objects.requireNonNullElse(failed.getCause(), failed).getMessage()),
+                    failed);
         } catch (TimeoutException late) {
             throw lockOut("it was not ready after " + MAX_SECONDS + " s", late);
         } catch (InterruptedException stopped) {
@@ -105,8 +112,7 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
                             new ProtobufWriter(schemas.builtIn()))
                     .create(
                             WarmUpClient.NAMESPACE + "configmaps",
-                            "{\"apiVersion\":\"v1\",\"kind\":\"ConfigMap\",\"metadata\":{\"name\":\"trial\"},\"data\":{\"a\":\"%s\"}}"
-                                    .formatted("x".repeat(64 << 10)));
+                            OBJECT.formatted("x".repeat(64 << 10)));
             return true;
         }
     }

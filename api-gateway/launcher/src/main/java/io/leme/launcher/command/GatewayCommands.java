@@ -81,7 +81,8 @@ public final class GatewayCommands {
             $ leme up --from s3://backups/prod --at 14:05
             $ leme up --follow https://10.0.0.1:2379 --follow-cacert ca.crt
             * --data-dir DIR  Directory for all data (default: ./leme-data).
-            * --config FILE  YAML file with flags, such as 'event-ttl: 2h'. What is removed from it ends.
+            * --config FILE  YAML file with flags, such as 'event-ttl: 2h'. What is removed
+                from it ends.
             * --bind-address --listen HOST = 127.0.0.1  Address to listen on; 0.0.0.0 for all.
             * --client-port PORT = 2379  Port of the store for etcd clients.
             --peer-port PORT = 2380  Port of the store for peers.

@@ -140,8 +140,10 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                 && !context.settings().machine().acceptsOlderKeys()) {
             throw new StartupException(
                     ("the data was last served with newer keys (generation %d) than those in %s"
-                                    + " (generation %d), so credentials that 'leme ca finish' has ended"
-                                    + " would work again. Put the newest copy of that folder there. If it"
+                                    + " (generation %d), so credentials that 'leme ca finish' has"
+                                    + " ended"
+                                    + " would work again. Put the newest copy of that folder"
+                                    + " there. If it"
                                     + " is lost, start once with %s, and run 'leme ca replace'")
                             .formatted(
                                     newest,

@@ -84,7 +84,8 @@ final class KeyRotation {
             if (now.step() == Step.DONE && request.begin() && !behind.isEmpty()) {
                 throw Admissions.conflict(
                         String.join(", ", behind)
-                                + " and this machine have different keys in pki/encryption.yaml; copy the newest to all");
+                                + " and this machine have different keys in pki/encryption.yaml;"
+                                + " copy the newest to all");
             }
             if (behind.isEmpty() && (now.step() != Step.DONE || request.begin())) {
                 step(now, providers);
@@ -101,7 +102,8 @@ final class KeyRotation {
     private static List<Entry> providers(EncryptionConfig config, List<MachineFacts> machines) {
         if (!machines.stream().allMatch(each -> each.encryption().generated())) {
             throw Admissions.conflict(
-                    "the keys of --encryption-provider-config are yours; change them with 'leme settings set'");
+                    "the keys of --encryption-provider-config are yours; change them with 'leme"
+                            + " settings set'");
         }
         if (config.rules().isEmpty()) {
             return new ArrayList<>(List.of(new Entry.Unencrypted()));

@@ -71,7 +71,9 @@ record MachinesReport(
                                                 started.getFirst().name(),
                                                 machine.name(),
                                                 differences(started.getFirst(), machine)),
-                                "Publish the right ones with 'leme settings set', and restart the machines in turn. One that is off gets them when it starts."));
+                                "Publish the right ones with 'leme settings set', and restart the"
+                                        + " machines in turn. One that is off gets them when it"
+                                        + " starts."));
             }
         }
         if (phase != Phase.NO_REPLACEMENT) {

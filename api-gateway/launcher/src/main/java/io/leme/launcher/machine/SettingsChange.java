@@ -72,7 +72,8 @@ record SettingsChange(MachineContext context, LocalMachine local) {
             SharedSettings settings = shared.settings();
             if (!request.replace() && !settings.facts().refusal().isEmpty()) {
                 throw Admissions.conflict(
-                        "this machine has refused the last change; ask another one, or use 'leme settings apply'");
+                        "this machine has refused the last change; ask another one, or use 'leme"
+                                + " settings apply'");
             }
             SavedFlags current = settings.current();
             Content next =
@@ -117,7 +118,8 @@ record SettingsChange(MachineContext context, LocalMachine local) {
                     && List.of(AuthorizationMode.NODE, AuthorizationMode.ALWAYS_DENY)
                             .containsAll(flags.modes())) {
                 throw invalid(
-                        "that --authorization-mode would lock out the administrators that roles name");
+                        "that --authorization-mode would lock out the administrators that roles"
+                                + " name");
             }
             requireRoom(staged);
             context.checks().tryOut(staged, context.settings().data());
@@ -149,7 +151,8 @@ record SettingsChange(MachineContext context, LocalMachine local) {
             if (machines.size() > 1 && !loaded.reads(keys) && machine.isRunning()) {
                 throw invalid(
                         machine.name()
-                                + " can't read what the new encryption keys write; first add them in second place, and restart all machines");
+                                + " can't read what the new encryption keys write; first add them"
+                                + " in second place, and restart all machines");
             }
         }
     }

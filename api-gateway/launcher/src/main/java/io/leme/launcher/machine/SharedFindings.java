@@ -61,7 +61,9 @@ final class SharedFindings {
                         Kind.REMEMBERED_FLAG,
                         "%s has %s only because it remembers an earlier start."
                                 .formatted(name, String.join(", ", named)),
-                        "End a flag with 'leme settings unset NAME', or keep all with 'leme settings set'. Or state them to 'leme up' again; with --config it remembers none."));
+                        "End a flag with 'leme settings unset NAME', or keep all with 'leme"
+                                + " settings set'. Or state them to 'leme up' again; with --config"
+                                + " it remembers none."));
     }
 
     private static void addSettings(
@@ -79,7 +81,8 @@ final class SharedFindings {
                             Kind.RESTART_NEEDED,
                             "%s has not loaded the current %s."
                                     .formatted(name, String.join(", ", settings.pending())),
-                            "Restart 'leme up' there, on one machine at a time. If you have edited a file, first check that it is valid."));
+                            "Restart 'leme up' there, on one machine at a time. If you have edited"
+                                    + " a file, first check that it is valid."));
         }
         if (!settings.overridden().isEmpty()) {
             found.add(
@@ -87,7 +90,8 @@ final class SharedFindings {
                             Kind.OVERRIDDEN_FLAG,
                             "The cluster's settings override what %s was given for %s."
                                     .formatted(name, String.join(", ", settings.overridden())),
-                            "Publish that with 'leme settings set' or 'leme settings apply', or restart it without."));
+                            "Publish that with 'leme settings set' or 'leme settings apply', or"
+                                    + " restart it without."));
         }
     }
 }

@@ -144,7 +144,8 @@ final class SharedState {
             if (facts.stream().noneMatch(each -> each.isOf(machine))) {
                 throw Admissions.conflict(
                         machine.name()
-                                + " has an earlier release, or has not started yet; upgrade, start or remove it");
+                                + " has an earlier release, or has not started yet; upgrade, start"
+                                + " or remove it");
             }
         }
         if (keys.phase() == ClusterKeys.Phase.OLD_KEYS_SIGN) {

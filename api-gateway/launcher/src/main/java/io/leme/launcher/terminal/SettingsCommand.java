@@ -48,7 +48,8 @@ final class SettingsCommand extends ApiCommand {
         Documents.yaml(file, terminal.out());
         if (overview.path("id").asText().isEmpty()) {
             terminal.note(
-                    "These are the flags of one machine; 'leme settings set' makes them the cluster's.");
+                    "These are the flags of one machine; 'leme settings set' makes them the"
+                            + " cluster's.");
         }
         overview.path("machines").forEach(each -> terminal.note(state(each, overview)));
     }
