@@ -187,6 +187,23 @@ class BackupAndRestoreTest {
     }
 
     @Test
+    void theFormerVoterDoesNotStartBesideAForcedCluster() throws Exception {
+        TestMachine a = machine("a").found("--name=a");
+        TestMachine b = machine("b").join(a.invite(), "--name=b");
+        for (TestMachine each : List.of(a, b)) {
+            assertEventually(() ->
+                    assertThat(each.data.resolve("cluster/client-urls"))
+                            .content()
+                            .contains(":" + a.clientPort, ":" + b.clientPort));
+        }
+        b.close();
+        a.close();
+        b.start("--force-new-cluster");
+
+        assertThatThrownBy(() -> a.start("")).hasMessageContaining("another history");
+    }
+
+    @Test
     void aSnapshotIsNeitherRestoredNorStartedBesideItsCluster() throws Exception {
         TestMachine a = machine("a").found();
         Path file = folder.resolve("snapshot");
