@@ -136,7 +136,8 @@ record UserCertificates(
                         .toList();
         if (isSerial && serials.isEmpty()) {
             throw Admissions.conflict(
-                    "no listed certificate has this serial. Revoke an unlisted one by its user; if Leme has generated it for itself, "
+                    "no listed certificate has this serial. Revoke an unlisted one by its"
+                            + " user; if Leme has generated it for itself, "
                             + REPLACE);
         }
         if (revocations.signers().isEmpty()) {

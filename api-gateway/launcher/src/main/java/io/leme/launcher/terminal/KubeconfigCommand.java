@@ -83,7 +83,8 @@ final class KubeconfigCommand extends ApiCommand {
                 terminal.note(
                         "warning: no listed certificate has the user '"
                                 + user
-                                + "'. Check the spelling: only those of release 0.5 and of signing requests are unlisted.");
+                                + "'. Check the spelling: only"
+                                + " those of release 0.5 and of signing requests are unlisted.");
             }
         }
         String unreachable = text(revoked.path("unreachable"));
@@ -91,7 +92,8 @@ final class KubeconfigCommand extends ApiCommand {
             terminal.note(
                     "warning: not confirmed by "
                             + unreachable
-                            + ", where no gateway answers. It holds there before the next request, unless that machine has release 0.5.");
+                            + ", where no gateway answers. It holds there before the next"
+                            + " request, unless that machine has release 0.5.");
         }
         String running = text(revoked.path("running"));
         if (!running.isEmpty()) {
@@ -99,7 +101,8 @@ final class KubeconfigCommand extends ApiCommand {
                     "the revocation is stored, but not confirmed by "
                             + running
                             + ", where a gateway runs",
-                    "Release 0.5 can't enforce it. Upgrade or stop that machine, or see 'leme status'; then repeat this command.");
+                    "Release 0.5 can't enforce it. Upgrade or stop that machine, or"
+                            + " see 'leme status'; then repeat this command.");
         }
     }
 
