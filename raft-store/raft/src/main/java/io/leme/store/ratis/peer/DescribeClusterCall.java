@@ -35,7 +35,6 @@ public final class DescribeClusterCall {
             throws IOException {
         try (var loop = new PeerEventLoop(timeout)) {
             var link = new PeerLink(loop, 0, member, tls);
-
             return PeerReply.unwrap(
                     UnaryPeerCall.await(
                             UnaryPeerCall.start(

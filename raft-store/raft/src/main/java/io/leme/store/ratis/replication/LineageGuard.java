@@ -119,7 +119,8 @@ public final class LineageGuard {
                             + " were emptied or put back to an older copy. This member serves no"
                             + " clients and keeps its data, which 'etcdctl snapshot save' can read."
                             + " To go on with the leader's data, remove this member and add it"
-                            + " again with another directory, and keep this one. To go on with this member's, stop"
+                            + " again with another directory, and keep this one."
+                            + " To go on with this member's, stop"
                             + " the others and start it with --force-new-cluster",
                     leader.id);
         }

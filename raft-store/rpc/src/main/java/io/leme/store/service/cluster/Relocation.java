@@ -166,7 +166,7 @@ public final class Relocation {
                                 calling.remove(endpoint);
                                 if (failure != null && reported.add(endpoint)) {
                                     LOG.info(
-                                            "still looking for members (those of 0.5 can't answer): {}",
+                                            "looking for members later than 0.5: {}",
                                             reason(failure));
                                 }
                             });
