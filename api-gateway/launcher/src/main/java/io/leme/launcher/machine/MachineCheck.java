@@ -13,7 +13,8 @@ import java.util.Optional;
 /// Refuses a start that would set a machine apart from its cluster.
 public final class MachineCheck {
     private static final String NO_COPY =
-            "A copied disk is no new member: that needs 'leme member invite' and another --data-dir";
+            "A copied disk is no new member: that needs 'leme member invite' and another"
+                    + " --data-dir";
 
     private MachineCheck() {}
 
@@ -61,9 +62,10 @@ public final class MachineCheck {
         // Without its store, a member has forgotten its votes and its acknowledged writes.
         if (files.hasServed() && !hasStore) {
             throw new StartupException(
-                    ("%s is lost: put it back if you can. Otherwise run 'leme status' on another"
-                                    + " machine. If that shows a quorum, run 'leme member remove %s'"
-                                    + " there, and join with another --data-dir")
+                    ("%s is lost: put it back if you can. Otherwise run 'leme status' on"
+                                    + " another machine. If that shows a quorum, run"
+                                    + " 'leme member remove %s' there, and join with another"
+                                    + " --data-dir")
                             .formatted(data.store(), saved.get().name()));
         }
         return saved.get().peers();

@@ -81,13 +81,7 @@ class ReturningMachineTest {
                                 "--bind-address=127.0.0.3",
                                 "--token-auth-file=" + garbage()))
                 .hasMessageContaining("garbage");
-        Files.delete(c.data.resolve("endpoints.properties"));
-        var waiting = new FutureTask<>(() -> c.start(""));
-        Thread.startVirtualThread(waiting);
-        // Certificates are renewed without a quorum, because those of a wrong year find none.
-        assertEventually(() -> assertThat(c.data.resolve("endpoints.properties")).exists());
-        Files.delete(c.data.resolve("pki/operator.crt"));
-        assertEventually(() -> assertThat(c.data.resolve("pki/operator.crt")).exists());
+        Future<TestMachine> waiting = startWithoutQuorum(c);
         together(
                 List.of(
                         () -> a.start(moved, "--peer-port=" + b.peerPort),
@@ -108,6 +102,19 @@ class ReturningMachineTest {
         a.close();
         assertEventually(() -> c.send("POST", MAPS, "{\"metadata\":{\"generateName\":\"m\"}}"));
         write(a.start(moved, "--peer-port=" + b.peerPort), "after");
+    }
+
+    /// Certificates are renewed meanwhile, because those of a wrong year find no quorum.
+    private static Future<TestMachine> startWithoutQuorum(TestMachine machine) throws IOException {
+        Path endpoints = machine.data.resolve("endpoints.properties");
+        Path certificate = machine.data.resolve("pki/operator.crt");
+        Files.delete(endpoints);
+        var start = new FutureTask<>(() -> machine.start(""));
+        Thread.startVirtualThread(start);
+        assertEventually(() -> assertThat(endpoints).exists());
+        Files.delete(certificate);
+        assertEventually(() -> assertThat(certificate).exists());
+        return start;
     }
 
     private Path garbage() throws IOException {
