@@ -226,9 +226,11 @@ final class SplitGuard {
                     + " go on with that cluster, see 'leme status' there";
         }
         String message =
-                ("%s, from a restore or a forced start at %s. To join that cluster, use an"
-                                + " invitation and a new --data-dir. To go on with the data here instead,"
-                                + " stop all its machines and delete %s")
+                """
+                %s, from a restore or a forced start at %s. To join that cluster, use an \
+                invitation and a new --data-dir. To go on with the data here instead, stop all \
+                its machines and delete %s\
+                """
                         .formatted(
                                 problem, Instant.ofEpochMilli(rival.epochMillis()), superseded());
         AtomicFiles.createFolder(data.cluster());
