@@ -6,6 +6,8 @@ public enum AnonymousAccess {
     HEALTH_AND_VERSION,
     /// That, and what roles grant to the user `system:anonymous`.
     BY_ROLES,
+    /// The same, unless `--authentication-config` decides.
+    BY_ROLES_OR_FILE,
     /// Nothing.
     NONE
 }

@@ -81,7 +81,7 @@ public record ApiSettings(
                 Optional.empty(),
                 ServiceSettings.STANDARD,
                 authorization,
-                joinable ? AnonymousAccess.BY_ROLES : AnonymousAccess.HEALTH_AND_VERSION,
+                joinable ? AnonymousAccess.BY_ROLES_OR_FILE : AnonymousAccess.HEALTH_AND_VERSION,
                 AdmissionSettings.STANDARD,
                 ReleaseSettings.STANDARD,
                 new TokenNames(List.of(), List.of(), Optional.empty(), Optional.empty()),

@@ -74,6 +74,23 @@ class SharedSettingsTest {
     }
 
     @Test
+    void theAuthenticationConfigurationMayLimitAnonymousCallers() throws Exception {
+        String text =
+                """
+                apiVersion: apiserver.config.k8s.io/v1
+                kind: AuthenticationConfiguration
+                anonymous: {enabled: true, conditions: [{path: /livez}]}
+                """;
+        Path file = Files.writeString(folder.resolve("authentication.yaml"), text);
+        TestMachine a = machine("a").found("--authentication-config=" + file);
+
+        try (var anonymous = RawClient.withoutCertificate(a.kubeconfig())) {
+            assertThat(anonymous.get("/livez").statusCode()).isEqualTo(200);
+            assertThat(anonymous.get("/version").statusCode()).isEqualTo(401);
+        }
+    }
+
+    @Test
     void aRemovedFlagIsReportedAndOneThatIsRemovedFromTheFileEnds() throws Exception {
         TestMachine a = machine("a").found("--name=a", "--token-auth-file=" + tokens("old"));
         TestMachine b = machine("b").join(a.invite(), "--name=b");

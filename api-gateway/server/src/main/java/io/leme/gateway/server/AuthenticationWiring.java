@@ -184,14 +184,16 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     /// what is open to all.
     static AuthenticationResult anonymousResult(
             AnonymousAccess access, Optional<AuthenticationResult> ofFile) {
-        if (ofFile.isPresent() && access != AnonymousAccess.HEALTH_AND_VERSION) {
+        boolean byFlag = access == AnonymousAccess.BY_ROLES || access == AnonymousAccess.NONE;
+        if (ofFile.isPresent() && byFlag) {
             throw new StartupException(
                     "--anonymous-auth and anonymous in --authentication-config exclude each other");
         }
         AuthenticationResult ofFlag =
                 switch (access) {
                     case HEALTH_AND_VERSION -> new AuthenticationResult.Absent();
-                    case BY_ROLES -> new AuthenticationResult.Known(User.ANONYMOUS);
+                    case BY_ROLES, BY_ROLES_OR_FILE ->
+                            new AuthenticationResult.Known(User.ANONYMOUS);
                     case NONE -> new AuthenticationResult.Refused("the request has no credentials");
                 };
         return ofFile.orElse(ofFlag);
