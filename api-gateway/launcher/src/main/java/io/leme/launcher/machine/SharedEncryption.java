@@ -23,6 +23,7 @@ final class SharedEncryption {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEncryption.class);
 
     private final MachineContext context;
+    private final LemeClient client;
     private final MachineFiles files;
     private final Path file;
     private final SealedValue<Content> stored;
@@ -42,6 +43,7 @@ final class SharedEncryption {
 
     SharedEncryption(MachineContext context, LemeClient client) {
         this.context = context;
+        this.client = client;
         this.files = new MachineFiles(context.settings().data());
         this.file = context.settings().data().encryption();
         this.stored =
@@ -63,10 +65,31 @@ final class SharedEncryption {
         }
         Optional<Content> content = version.get().content();
         if (content.isPresent()) {
-            GeneratedKeyFile.write(file, content.get().text());
+            if (!isEditedSince(content.get())) {
+                GeneratedKeyFile.write(file, content.get().text());
+            }
             files.save(new Installed(version.get().id(), content.get().step()));
             LOG.info("Installed the cluster's encryption keys");
         }
+    }
+
+    /// A machine that is restored or has joined does not know what its file began with. If the
+    /// cluster has served last with the file's keys, the published ones must not replace them.
+    private boolean isEditedSince(Content published) throws IOException {
+        if (published.step() != Step.DONE
+                || files.encryption().isPresent()
+                || Files.notExists(file)
+                || !context.settings().encryption().generated()) {
+            return false;
+        }
+        LoadedKeys own = LoadedKeys.of(configured());
+        return newest(MachineFacts.readAll(client))
+                .filter(each -> each.encryption().keys().equals(own))
+                .isPresent();
+    }
+
+    private static Optional<MachineFacts> newest(List<MachineFacts> all) {
+        return all.stream().max(Comparator.comparingLong(each -> each.encryption().change()));
     }
 
     Installed installed() throws IOException {
@@ -87,8 +110,7 @@ final class SharedEncryption {
     ///
     /// @param all the facts of all machines that have served this data
     static Optional<String> objection(String name, LoadedKeys own, List<MachineFacts> all) {
-        Optional<MachineFacts> newest =
-                all.stream().max(Comparator.comparingLong(each -> each.encryption().change()));
+        Optional<MachineFacts> newest = newest(all);
         if (newest.filter(each -> !own.reads(each.encryption().keys())).isPresent()) {
             return Optional.of(
                     "it lacks the encryption key with which "

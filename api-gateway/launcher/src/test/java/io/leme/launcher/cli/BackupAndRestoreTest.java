@@ -14,6 +14,7 @@ import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.StoreCommands;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Promised;
+import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.launcher.command.BackupCommands;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.store.archive.format.ArchiveKeys;
@@ -156,6 +157,25 @@ class BackupAndRestoreTest {
         assertThatThrownBy(() -> restore(file, target)).hasMessageContaining("encrypted with key");
         assertThat(target.data).doesNotExist();
         Files.writeString(key(), "\uFEFF# for backups\r\n" + right + " # the first\r\n");
+    }
+
+    @Test
+    void aRestoreKeepsAKeyThatWasAddedByHandAfterARotation() throws Exception {
+        TestMachine a = machine("a").found();
+        a.leme().output("encryption rotate");
+        Path keys = a.data.resolve("pki/encryption.yaml");
+        var byHand = GeneratedKeyFile.newKey("by-hand", new SecureRandom());
+        GeneratedKeyFile.write(keys, GeneratedKeyFile.text(List.of(byHand)));
+        assertEventually(() ->
+                assertThat(stored(a, "leme/cluster/machines/leme")).contains(byHand.fingerprint()));
+        write(a, "saved");
+        Path file = backUp(a, "--create-key");
+        a.close();
+
+        TestMachine restored = machine("restored");
+        restore(file, restored);
+
+        start(restored).send("GET", SECRETS + "/saved", "");
     }
 
     @Test
