@@ -34,6 +34,12 @@
     <allow class="com.fasterxml.jackson.databind.JsonNode"/>
   </subpackage>
 
+  <!-- Reads the YAML file of the flags. -->
+  <subpackage name="flag">
+    <allow class="com.fasterxml.jackson.databind.JsonNode"/>
+    <allow pkg="io.leme.gateway.configfile"/>
+  </subpackage>
+
   <!-- Clients of the HTTP API, which share only pure code with the server. -->
   <subpackage name="terminal">
     <allow pkg="com.fasterxml.jackson"/>

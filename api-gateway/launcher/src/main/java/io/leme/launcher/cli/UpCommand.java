@@ -106,24 +106,9 @@ public final class UpCommand implements CommandRunner.Command {
             UpCertificates keys = generated.certificates();
             // Before the store, which finds no quorum with certificates of the wrong year.
             closer.add(KeyRenewal.start(generated::renew));
-            var guard = new SplitGuard(settings);
-            UpStore store = UpStore.start(settings, keys, peers, progress, closer);
-            guard.watch(
-                    store, closer, reason -> Thread.ofPlatform().start(() -> stop(reason, closer)));
-            if (peers.isEmpty()) {
-                UpWorkers.requireObjects(settings.data(), store);
-            }
+            UpStore store = startStore(settings, keys, peers, progress, closer);
             store.embedded().ifPresent(member -> watch(member, systemd, closer));
-            var machine =
-                    new MachineContext(
-                            flags.with(settings),
-                            settings.gatewayPort(),
-                            generated,
-                            new SettingsTrial(keys),
-                            store::connect,
-                            Optional::empty,
-                            Clock.systemUTC(),
-                            new SecureRandom());
+            MachineContext machine = context(flags.with(settings), generated, store);
             if (new ClusterCatchUp(machine, newKeys, progress::stage).run()
                     == ClusterCatchUp.Outcome.START_AGAIN) {
                 closer.close();
@@ -146,16 +131,7 @@ public final class UpCommand implements CommandRunner.Command {
             Optional<JoinCredentials> join =
                     serveAny(gateway, settings, store, keys, progress, closer);
             ArchivedManifest.publish(settings, store, closer);
-            writeCurlConfig(settings, keys);
-            // Scripts take a new kubeconfig as the sign that requests are served.
-            endpoints.writeTo(settings.data());
-            generated.publish(
-                    new Kubeconfig(
-                            endpoints.gateway(),
-                            generated.serverName(),
-                            keys.authority(),
-                            keys.admin(),
-                            token));
+            publish(settings, generated, endpoints, token);
             out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());
@@ -165,6 +141,55 @@ public final class UpCommand implements CommandRunner.Command {
             closer.close();
             throw e;
         }
+    }
+
+    private UpStore startStore(
+            UpSettings settings,
+            UpCertificates keys,
+            List<String> peers,
+            StartupProgress progress,
+            Closer closer)
+            throws IOException, InterruptedException {
+        var guard = new SplitGuard(settings);
+        UpStore store = UpStore.start(settings, keys, peers, progress, closer);
+        guard.watch(store, closer, reason -> Thread.ofPlatform().start(() -> stop(reason, closer)));
+        if (peers.isEmpty()) {
+            UpWorkers.requireObjects(settings.data(), store);
+        }
+        return store;
+    }
+
+    private static MachineContext context(StartFlags flags, UpKeys generated, UpStore store) {
+        return new MachineContext(
+                flags,
+                flags.settings().gatewayPort(),
+                generated,
+                new SettingsTrial(generated.certificates()),
+                store::connect,
+                Optional::empty,
+                Clock.systemUTC(),
+                new SecureRandom());
+    }
+
+    /// Writes the files with which clients on this machine connect.
+    private static void publish(
+            UpSettings settings,
+            UpKeys generated,
+            UpEndpoints endpoints,
+            Optional<AdminToken> token)
+            throws IOException {
+        UpCertificates keys = generated.certificates();
+        new CurlConfig(AdvertisedAddress.of(settings.host()), keys.authority(), keys.admin())
+                .writeTo(settings.data().curlConfig());
+        // Scripts take a new kubeconfig as the sign that requests are served.
+        endpoints.writeTo(settings.data());
+        generated.publish(
+                new Kubeconfig(
+                        endpoints.gateway(),
+                        generated.serverName(),
+                        keys.authority(),
+                        keys.admin(),
+                        token));
     }
 
     /// @return the credentials with which real nodes join, if there may be any
@@ -198,12 +223,6 @@ public final class UpCommand implements CommandRunner.Command {
     private void stop(String reason, Closer closer) {
         progressTo.println("leme up: " + reason);
         stop.accept(closer);
-    }
-
-    private static void writeCurlConfig(UpSettings settings, UpCertificates keys)
-            throws IOException {
-        new CurlConfig(AdvertisedAddress.of(settings.host()), keys.authority(), keys.admin())
-                .writeTo(settings.data().curlConfig());
     }
 
     /// Locks the data directory, and checks it and the ports.

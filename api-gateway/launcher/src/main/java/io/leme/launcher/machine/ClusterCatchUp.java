@@ -96,30 +96,36 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
         if (client.maintenance().members(/* linearizable= */ true).size() == 1) {
             throw new StartupException(problem);
         }
-        // Keys with which it has never served must not count as the newest.
-        Optional<MachineFacts.Encryption> last =
-                all.stream()
-                        .filter(each -> each.name().equals(name))
-                        .map(MachineFacts::encryption)
-                        .findFirst();
-        var waiting =
-                new MachineFacts(
-                        name,
-                        files.ensureKey().publicKey(),
-                        context.gatewayUrl(),
-                        loaded,
-                        new MachineFacts.Encryption(
-                                last.map(MachineFacts.Encryption::keys).orElse(own),
-                                last.map(MachineFacts.Encryption::change).orElse(0L),
-                                context.settings().encryption().generated(),
-                                objection.get(),
-                                true));
+        MachineFacts waiting = waiting(loaded, own, objection.get(), all);
         if (!all.contains(waiting) && context.isWritable()) {
             LOG.error(problem);
             waiting.writeTo(client);
         }
         progress.accept("waiting for encryption keys, because " + objection.get());
         return Optional.empty();
+    }
+
+    /// Has the keys with which it has served last, because others must not count as the newest.
+    private MachineFacts waiting(
+            MachineFacts.Settings loaded, LoadedKeys own, String objection, List<MachineFacts> all)
+            throws IOException {
+        String name = context.settings().machine().name();
+        Optional<MachineFacts.Encryption> last =
+                all.stream()
+                        .filter(each -> each.name().equals(name))
+                        .map(MachineFacts::encryption)
+                        .findFirst();
+        return new MachineFacts(
+                name,
+                new MachineFiles(context.settings().data()).ensureKey().publicKey(),
+                context.gatewayUrl(),
+                loaded,
+                new MachineFacts.Encryption(
+                        last.map(MachineFacts.Encryption::keys).orElse(own),
+                        last.map(MachineFacts.Encryption::change).orElse(0L),
+                        context.settings().encryption().generated(),
+                        objection,
+                        true));
     }
 
     private ClusterKeys currentKeys(ClusterRecord record, MachineFiles files) throws IOException {

@@ -57,12 +57,6 @@ record StorageStage(
         StoreAccess main = settings.store();
         StorageSettings storage = settings.storage();
         Encryption encryption = openEncryption(storage, port, context);
-        var format =
-                new StorageFormat(
-                        context.schemas(),
-                        encryption::transformer,
-                        storage.protobuf() ? StorageEncoding.PROTOBUF : StorageEncoding.JSON);
-
         List<StoreConnection> connections = new ArrayList<>();
         Map<List<String>, LemeClient> clients = new HashMap<>();
         for (List<String> endpoints :
@@ -89,7 +83,7 @@ record StorageStage(
                 new ResourceStores(
                         settings,
                         clients,
-                        format,
+                        format(storage, encryption, context),
                         encryption,
                         window,
                         new StoreCallMetrics(context.metrics()),
@@ -112,6 +106,14 @@ record StorageStage(
                 caches,
                 encryption,
                 context.nanoTime().getAsLong());
+    }
+
+    private static StorageFormat format(
+            StorageSettings storage, Encryption encryption, WiringContext context) {
+        return new StorageFormat(
+                context.schemas(),
+                encryption::transformer,
+                storage.protobuf() ? StorageEncoding.PROTOBUF : StorageEncoding.JSON);
     }
 
     /// Only the main store keeps a history.
