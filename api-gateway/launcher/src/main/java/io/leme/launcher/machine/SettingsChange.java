@@ -5,6 +5,7 @@ import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.encryption.LoadedKeys;
+import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpSettings;
@@ -114,6 +115,7 @@ record SettingsChange(MachineContext context, LocalMachine local) {
             UpSettings next = settings.settingsWith(staged);
             context.checks().check(next);
             requireSameData(next, machines);
+            requireSameServiceAddress(next);
             if (next.api().authorization() instanceof AuthorizationSettings.ByFlags flags
                     && List.of(AuthorizationMode.NODE, AuthorizationMode.ALWAYS_DENY)
                             .containsAll(flags.modes())) {
@@ -157,9 +159,23 @@ record SettingsChange(MachineContext context, LocalMachine local) {
         }
     }
 
+    /// The Service keeps its address, which the next certificate of the gateway would lack.
+    private void requireSameServiceAddress(UpSettings next) {
+        var now = new ServiceNetwork(context.settings().api().services().network()).first();
+        if (!new ServiceNetwork(next.api().services().network()).first().equals(now)) {
+            throw invalid(
+                    "pods reach the API at "
+                            + now.address().getHostAddress()
+                            + ", so --service-cluster-ip-range must go on beginning there");
+        }
+    }
+
     /// A store above its quota would refuse the change that raises it again.
     private void requireRoom(SavedFlags staged) {
         List<String> quota = staged.shared().getOrDefault("--quota-backend-bytes", List.of("0"));
+        if (!quota.getLast().matches("-?(0|[1-9][0-9]{0,17})")) {
+            throw invalid("--quota-backend-bytes takes up to 18 decimal digits here");
+        }
         long bytes = Long.parseLong(quota.getLast());
         long used = local.storeBytes();
         if (bytes > 0 && bytes < 2 * used) {

@@ -47,11 +47,20 @@ class SharedSettingsTest {
         assertThat(a.leme().failure("settings set --name c")).contains("of one machine");
         assertThat(a.leme().failure("settings set --etcd-prefix /other"))
                 .contains("hide all objects");
+        assertThat(a.leme().failure("settings set --service-cluster-ip-range 10.44.0.0/16"))
+                .contains("pods reach the API at 10.96.0.1");
+        assertThat(
+                        a.leme()
+                                .output(
+                                        "settings set --dry-run --service-cluster-ip-range 10.96.0.0/12"))
+                .contains("Would change");
         assertThat(a.leme().failure("settings set --authorization-mode AlwaysDeny"))
                 .contains("lock out");
         assertThat(a.leme().failure("settings set --max-request-bytes 30000")).contains("lock out");
         assertThat(a.leme().failure("settings set --quota-backend-bytes 1"))
                 .contains("at least twice");
+        assertThat(a.leme().failure("settings set --quota-backend-bytes 8_000_000_000"))
+                .contains("decimal digits");
         assertThat(a.leme().failure("settings set --as alice --event-ttl 2h"))
                 .contains("cannot post path");
         assertThat(a.data.resolve("cluster/settings.json")).doesNotExist();
