@@ -125,7 +125,8 @@ final class StatusDiagnosis {
                                             ? "Members %s and %s do not reach each other"
                                             : "Member %s does not reach %s")
                                     .formatted(from.name(), to.name()),
-                            "Check the routes and firewalls between their peer ports, and their certificates. Stop no member until then.");
+                            "Check the routes and firewalls between their peer ports, and"
+                                    + " their certificates. Stop no member until then.");
                 }
             }
         }
