@@ -100,7 +100,7 @@ final class KeyRotation {
     }
 
     private static List<Entry> providers(EncryptionConfig config, List<MachineFacts> machines) {
-        if (!machines.stream().allMatch(each -> each.encryption().generated())) {
+        if (machines.stream().anyMatch(KeyRotation::hasOwnKeys)) {
             throw Admissions.conflict(
                     "the keys of --encryption-provider-config are yours; change them with 'leme"
                             + " settings set'");
@@ -116,6 +116,12 @@ final class KeyRotation {
                     "pki/encryption.yaml has more than keys for secrets; rotate them by hand");
         }
         return new ArrayList<>(rule.providers());
+    }
+
+    /// Also if it gets them only with its next start, after which a generated key would be lost.
+    private static boolean hasOwnKeys(MachineFacts machine) {
+        return !machine.encryption().generated()
+                || machine.settings().pending().contains("--encryption-provider-config");
     }
 
     private void step(SharedEncryption.Installed now, List<Entry> providers) throws IOException {

@@ -144,9 +144,11 @@ record SettingsChange(MachineContext context, LocalMachine local) {
             throw invalid("'leme encryption rotate' turns on the encryption of secrets");
         }
         LoadedKeys keys = LoadedKeys.of(EncryptionFile.read(next.encryption()));
+        LoadedKeys now = LoadedKeys.of(EncryptionFile.read(context.settings().encryption()));
         for (MachineFacts machine : machines) {
             LoadedKeys loaded = machine.encryption().keys();
-            if (!keys.reads(loaded)) {
+            // One that was off during a rotation gets the current keys before it writes again.
+            if (!keys.reads(loaded) && (now.reads(loaded) || machine.isRunning())) {
                 throw invalid(
                         "the new encryption keys can't read what " + machine.name() + " writes");
             }

@@ -81,6 +81,9 @@ class KeyRotationTest {
         assertThat(providers(a)).hasSize(2);
         assertThat(keyFile(a)).content().doesNotContain(first.name());
         assertThat(stored(a, "early")).startsWith("k8s:enc:secretbox:v1:" + writingKey(a).name());
+        assertThat(a.leme().output("settings set --dry-run --event-ttl 2h"))
+                .contains("Would change");
+
         write(b.start(""), "late");
         assertThat(a.send("GET", SECRETS, "")).contains("early", "late");
         assertThat(b.send("GET", SECRETS, "")).contains("early", "late");
@@ -110,6 +113,18 @@ class KeyRotationTest {
 
         write(b.start(""), "late");
         assertThat(stored(a, "late")).startsWith("k8s:enc:secretbox:v1:key2:");
+    }
+
+    @Test
+    void noKeyIsGeneratedThatTheNextStartWouldLack() throws Exception {
+        TestMachine a = machine("a").found();
+        Path own = folder.resolve("own.yaml");
+        Entry key = GeneratedKeyFile.newKey("own", new SecureRandom());
+        GeneratedKeyFile.write(own, GeneratedKeyFile.text(List.of(key, new Entry.Unencrypted())));
+        a.leme().output("settings set --encryption-provider-config " + own);
+
+        assertThat(a.leme().failure("encryption rotate")).contains("are yours");
+        assertThat(keyFile(a)).doesNotExist();
     }
 
     @Test
