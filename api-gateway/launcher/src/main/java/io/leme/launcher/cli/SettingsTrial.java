@@ -25,10 +25,6 @@ import java.util.concurrent.TimeoutException;
 /// @param keys of this machine
 record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
     private static final long MAX_SECONDS = 45;
-    private static final String OBJECT =
-            """
-            {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"trial"},"data":{"a":"%s"}}
-            """;
     private static final String AUDIT_LOG = "--audit-log-path";
 
     /// The flags that would reach beyond the trial, or need more than one member.
@@ -75,6 +71,13 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
         }
     }
 
+    private static String largeObject() {
+        return """
+        {"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"trial"},"data":{"a":"%s"}}
+        """
+                .formatted("x".repeat(64 << 10));
+    }
+
     private static StartupException lockOut(String why, Exception cause) {
         return new StartupException(
                 "these settings would lock out every administrator, as a trial has shown: " + why,
@@ -110,9 +113,7 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
                             generated.folder(),
                             own.admin(),
                             new ProtobufWriter(schemas.builtIn()))
-                    .create(
-                            WarmUpClient.NAMESPACE + "configmaps",
-                            OBJECT.formatted("x".repeat(64 << 10)));
+                    .create(WarmUpClient.NAMESPACE + "configmaps", largeObject());
             return true;
         }
     }

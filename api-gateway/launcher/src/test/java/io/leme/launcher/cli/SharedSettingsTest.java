@@ -49,11 +49,8 @@ class SharedSettingsTest {
                 .contains("hide all objects");
         assertThat(a.leme().failure("settings set --service-cluster-ip-range 10.44.0.0/16"))
                 .contains("pods reach the API at 10.96.0.1");
-        assertThat(
-                        a.leme()
-                                .output(
-                                        "settings set --dry-run --service-cluster-ip-range 10.96.0.0/12"))
-                .contains("Would change");
+        String wider = "--service-cluster-ip-range 10.96.0.0/12";
+        assertThat(a.leme().output("settings set --dry-run " + wider)).contains("Would change");
         assertThat(a.leme().failure("settings set --authorization-mode AlwaysDeny"))
                 .contains("lock out");
         assertThat(a.leme().failure("settings set --max-request-bytes 30000")).contains("lock out");
