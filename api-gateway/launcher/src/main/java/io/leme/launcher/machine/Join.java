@@ -92,9 +92,9 @@ public record Join(
                                 .map(each -> "the data of member " + each.name())
                                 .orElse("other data");
                 throw new StartupException(
-                        "%s holds %s; leave out --join to start with it, or name"
-                                + " another --data-dir for a new member"
-                                        .formatted(data.root(), content));
+                        ("%s holds %s; leave out --join to start with it, or name"
+                                        + " another --data-dir for a new member")
+                                .formatted(data.root(), content));
             }
         }
     }
