@@ -40,13 +40,6 @@ public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
     /// More than a cluster writes on average.
     private static final long REVISIONS_PER_MILLI = 100;
 
-    private static final String RUNNING =
-            """
-            the member at %s is running, and a restore would make a second cluster with its keys. \
-            To go back to this backup, stop all machines first. To repair the cluster instead, see \
-            'leme status' there. To try the backup, add --rehearsal\
-            """;
-
     /// Puts the keys into the directory.
     @FunctionalInterface
     public interface KeyInstaller {
@@ -130,7 +123,13 @@ public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
                         .filter(url -> new SnapshotDownload(asOperator(url, pki)).isAnswered())
                         .findFirst();
         if (running.isPresent()) {
-            throw new IOException(RUNNING.formatted(running.get()));
+            throw new IOException(
+                    "the member at "
+                            + running.get()
+                            + " is running, and a restore would make a second cluster "
+                            + "with its keys. To go back to this backup, stop all "
+                            + "machines first. To repair the cluster instead, see 'leme "
+                            + "status' there. To try the backup, add --rehearsal");
         }
     }
 
