@@ -50,7 +50,7 @@ public record BackupManifest(
         Path file = data.cluster().resolve(FLAGS_IN_FORCE);
         if (Files.notExists(file)) {
             throw new IOException(
-                    data.root() + " has not been served by this release; restart 'leme up' there");
+                    data.root() + " is --in-memory, or has not been served by this release");
         }
         SavedFlags flags = RecordJson.read(Files.readString(file), SavedFlags.class, file);
         if (Files.exists(data.backupMarker()) || flags.shared().containsKey("--follow")) {

@@ -33,6 +33,7 @@ public record StartFlags(
         Set<String> remembered) {
     private static final Logger LOG = LoggerFactory.getLogger(StartFlags.class);
     private static final String CONFIG = "--config";
+    private static final String LOG_FORMAT = "--logging-format";
 
     /// Makes the directory that of a member, if the line asks for it.
     public interface Joiner {
@@ -41,6 +42,12 @@ public record StartFlags(
 
     /// @throws io.leme.common.cli.UsageException with all problems
     public static StartFlags of(CommandLine line, Joiner joiner)
+            throws IOException, InterruptedException {
+        return of(line, joiner, Optional.empty());
+    }
+
+    /// @param earlier the flags with which this process has set up its log
+    private static StartFlags of(CommandLine line, Joiner joiner, Optional<SavedFlags> earlier)
             throws IOException, InterruptedException {
         Map<String, List<String>> typed = new LinkedHashMap<>();
         line.given().forEach(flag -> typed.put(flag, line.all(flag)));
@@ -80,6 +87,10 @@ public record StartFlags(
                 ofCluster.get().addTo(line);
             }
         }
+        earlier.ifPresent(flags -> {
+            line.forget(LOG_FORMAT);
+            flags.only(LOG_FORMAT::equals).addTo(line);
+        });
         return new StartFlags(UpSettings.of(line), typed, stated, configured, remembered);
     }
 
@@ -113,12 +124,13 @@ public record StartFlags(
                                         : !hasFile || SavedFlags.isIdentity(flag)));
     }
 
-    /// The same start, after the settings of the cluster have changed.
+    /// The same start, after the settings of the cluster have changed. The format of the log stays,
+    /// and `leme status` asks for a restart.
     public StartFlags again() throws IOException, InterruptedException {
         CommandLine line = UpSettings.commandLine(List.of());
         typed.forEach(line::assume);
         settings.machine().flags().only(SavedFlags::isIdentity).own().forEach(line::assume);
-        return of(line, _ -> {});
+        return of(line, _ -> {}, Optional.of(settings.machine().flags()));
     }
 
     public StartFlags with(UpSettings other) {

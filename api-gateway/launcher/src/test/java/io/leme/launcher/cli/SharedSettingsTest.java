@@ -63,13 +63,23 @@ class SharedSettingsTest {
         assertThat(a.data.resolve("cluster/settings.json")).doesNotExist();
         b.close();
 
-        assertThat(a.leme().output("settings set --token-auth-file " + tokens("new")))
-                .contains("a needs a restart for --token-auth-file", "b does not answer");
+        assertThat(
+                        a.leme()
+                                .output(
+                                        "settings set --logging-format json --token-auth-file "
+                                                + tokens("new")))
+                .contains(
+                        "a needs a restart for --logging-format, --token-auth-file",
+                        "b does not answer");
 
-        assertThat(problems(a)).contains("a has not loaded the current --token-auth-file");
+        assertThat(problems(a)).contains("a has not loaded the current --logging-format");
         b.start("");
         assertThat(statusFor("old", b)).isEqualTo(401);
         assertThat(statusFor("new", b)).isEqualTo(200);
+        assertEventually(() ->
+                assertThat(problems(a)).contains("b has not loaded the current --logging-format."));
+        b.close();
+        b.start("");
         a.close();
         a.start("--token-auth-file=" + tokens("old"));
         assertThat(statusFor("old", a)).isEqualTo(401);
