@@ -59,6 +59,14 @@ class GuidesTest {
     @Test
     void snapshotsAreRestoredAndImported() throws Exception {
         open("store/backup", "etcdctl");
+        remaining.replaceAll(line ->
+                line.replace("/etc/leme/", "")
+                        .replace("/var/lib/leme", "restored")
+                        .replace("10.1.0.1", "127.0.0.1")
+                        .replace("\"$PWD/leme-backup\"", "leme"));
+        String backUp = shown("leme backup");
+        String restore = shown("leme restore");
+        String start = shown("leme up");
         Job store = serve("leme store");
         run("etcdctl put a saved", shown("save"), shown("verify"), shown("etcdctl"));
         store.interrupt();
@@ -68,8 +76,12 @@ class GuidesTest {
             run("etcdctl get a").contains("saved");
             store.interrupt();
         }
-        serve("leme up");
-        run(shown("--cacert"));
+        Job up = serve("leme up");
+        run("leme kv put a saved --data-dir leme-data", shown("--cacert"), backUp);
+        up.interrupt();
+        run(restore);
+        serve(start);
+        run("leme kv get a --data-dir restored").contains("saved");
     }
 
     @Test

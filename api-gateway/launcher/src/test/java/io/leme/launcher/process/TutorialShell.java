@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.FreePorts;
+import io.leme.launcher.BackupMain;
 import io.leme.launcher.GatewayMain;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.TerminalMain;
@@ -164,6 +165,7 @@ final class TutorialShell implements AutoCloseable {
           promote) exec %10$s "${@:2}" ;;
           up) exec %5$s "$@" --client-port=%1$d --peer-port=%2$d --gateway-port=%3$d ;;
           env) exec %5$s "$@" ;;
+          backup | restore) exec %11$s "$@" ;;
           *) exec %6$s "$@" ;;
         esac
         """
@@ -177,7 +179,8 @@ final class TutorialShell implements AutoCloseable {
                         java(GatewayMain.class),
                         java(SnapshotMain.class),
                         java(ImportMain.class),
-                        java(PromoteMain.class));
+                        java(PromoteMain.class),
+                        java(BackupMain.class));
     }
 
     private static String java(Class<?> main) {
