@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog.Outcome;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.ratis.checkpoint.RepairSource;
@@ -205,7 +206,7 @@ class CheckpointTest {
         List<Member> sender = settings.members().stream().filter(it -> it.id() == former).toList();
         List<Path> installed = new ArrayList<>();
 
-        try (var source = new RepairSource(settings, sender)) {
+        try (var source = new RepairSource(settings, sender, Lineage.NONE)) {
             source.fetch(
                     sender.getFirst(),
                     _ -> {

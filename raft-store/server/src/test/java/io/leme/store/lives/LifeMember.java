@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.Voter.History;
 import io.leme.store.lives.LifeNetwork.Access;
 import io.leme.store.ratis.Cluster;
@@ -240,7 +241,8 @@ final class LifeMember {
 
     /// Whether a repair of this member's state could take that of `other`.
     boolean findsStateAt(LifeMember other) throws IOException {
-        try (var source = new RepairSource(settings(), List.of(members.get(other.id)))) {
+        try (var source =
+                new RepairSource(settings(), List.of(members.get(other.id)), Lineage.NONE)) {
             return source.findState(List.of()).isPresent();
         }
     }

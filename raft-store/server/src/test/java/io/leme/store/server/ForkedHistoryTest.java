@@ -14,6 +14,8 @@ import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.leme.fixtures.FileTrees;
+import io.leme.store.base.DamagedDataException;
+import io.leme.store.server.repair.DamageJournal;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
@@ -21,6 +23,7 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.StatusRequest;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,7 +61,11 @@ class ForkedHistoryTest {
         DurableFiles.deleteTree(c.directory);
 
         theOthersGoOnWithoutIt(List.of("new"));
-
+        a.stop();
+        new DamageJournal(a.directory, InstantSource.system())
+                .note(new DamagedDataException(DamagedDataException.Part.STATE, "a flipped bit"));
+        // The repair finds no member of its past, and drops the finding.
+        a.start(founders(), "--heartbeat-interval=10", "--election-timeout=100");
         stop();
         a.start(founders(), "--force-new-cluster").awaitReady();
         assertThat(keys(a)).containsExactly("old");

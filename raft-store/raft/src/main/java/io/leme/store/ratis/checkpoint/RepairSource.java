@@ -63,13 +63,15 @@ public final class RepairSource implements AutoCloseable {
     private final CheckpointFetch checkpoints;
 
     /// @param others a member may be listed with several addresses
-    public RepairSource(RatisSettings settings, List<Member> others) throws IOException {
+    /// @param lineage of the damaged state, which members of another past refuse
+    public RepairSource(RatisSettings settings, List<Member> others, Lineage lineage)
+            throws IOException {
         this.settings = settings;
         this.others = others;
         log = new LogRepair(settings);
         loop = new PeerEventLoop(Duration.ofMillis(settings.timing().electionMillis()));
-        // The origin is compared only for Raft's own calls.
-        channels = new PeerChannels(settings, loop, new PeerTraffic(), () -> Lineage.NONE);
+
+        channels = new PeerChannels(settings, loop, new PeerTraffic(), () -> lineage);
         checkpoints = new CheckpointFetch(channels, settings.incoming(), loop.ticker());
         for (Runnable check : List.<Runnable>of(channels::check, checkpoints::check)) {
             var _ = loop.timer().scheduleWithFixedDelay(check, 0, 100, TimeUnit.MILLISECONDS);

@@ -4,6 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.base.DamagedDataException.Part;
 import io.leme.store.base.Ticker;
+import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.checkpoint.RepairSource;
 import io.leme.store.ratis.config.RatisSettings;
@@ -136,7 +137,7 @@ public final class SelfRepair {
 
     private String repairState() throws IOException {
         BackendFactory backends = RocksBackend::open;
-        try (var source = new RepairSource(settings, others)) {
+        try (var source = new RepairSource(settings, others, lineage())) {
             List<Member> failed = new ArrayList<>();
             while (true) {
                 Member member = await(() -> source.findState(failed), "has a state that fits");
@@ -166,7 +167,7 @@ public final class SelfRepair {
             new LogInspection(settings, durable).run();
             return "from this member's own files";
         } catch (UnusableLogException lost) {
-            try (var source = new RepairSource(settings, others)) {
+            try (var source = new RepairSource(settings, others, lineage())) {
                 log.dropEntries(source.termOf(await(source::findQuorum, "confirms a quorum")));
             }
             return "by setting its entries aside; this member does not vote until it is refilled";
@@ -188,6 +189,19 @@ public final class SelfRepair {
             LockSupport.parkNanos(timeout.toNanos() / 2);
         } while (Ticker.SYSTEM.nanos() - deadline < 0);
         throw new IOException("no other member of this release " + condition);
+    }
+
+    /// Keeps a member that has diverged from giving up its data, unless the damage hides its past.
+    private Lineage lineage() {
+        if (!Files.exists(new StateDirectory(state).current())) {
+            return Lineage.NONE;
+        }
+        try (var opened = new Applier(state, RocksBackend::open, ApplyObserver.NONE)) {
+            return opened.lineage();
+        } catch (StorageException unreadable) {
+            LOG.warn("the lineage of the damaged state is unknown: {}", unreadable.getMessage());
+            return Lineage.NONE;
+        }
     }
 
     /// An operator may have put good files back, or the fault may have been in memory.
