@@ -7,14 +7,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /// Gives `leme up` the flags of `leme gateway` and `leme store`. Those that it sets itself are
 /// declared too, but hidden, so that it can refuse them with a reason.
 public final class UpFlags {
     private static final String STORE_SECTION = "Store: ";
 
-    /// Each line has a pattern of flags, and the reason.
-    private static final List<String> OWNED =
+    private record Owned(Pattern flags, String reason) {
+        static Owned parse(String line) {
+            String[] parts = line.split(": ", 2);
+            return new Owned(Pattern.compile("--(?:" + parts[0] + ")"), parts[1]);
+        }
+    }
+
+    /// Each line has a pattern of flags, and the reason why `leme up` refuses them.
+    private static final List<Owned> OWNED =
             """
             etcd-(servers|cafile|certfile|keyfile): its gateway uses the member of its machine
             etcd-servers-overrides: a backup has to hold all data of the cluster
@@ -38,6 +46,7 @@ public final class UpFlags {
             --logging-format and -v
             """
                     .lines()
+                    .map(Owned::parse)
                     .toList();
 
     private UpFlags() {}
@@ -65,10 +74,9 @@ public final class UpFlags {
 
     /// Why `leme up` refuses a flag; empty if it takes it.
     public static Optional<String> whyOwned(String flag) {
-        for (String line : OWNED) {
-            int colon = line.indexOf(": ");
-            if (flag.substring(2).matches(line.substring(0, colon))) {
-                return Optional.of(line.substring(colon + 2));
+        for (Owned owned : OWNED) {
+            if (owned.flags().matcher(flag).matches()) {
+                return Optional.of(owned.reason());
             }
         }
         return Optional.empty();

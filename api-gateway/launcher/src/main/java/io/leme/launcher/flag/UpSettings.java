@@ -4,7 +4,6 @@ import io.leme.common.cli.CommandLine;
 import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
-import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.HistoryRetention;
@@ -102,10 +101,6 @@ public record UpSettings(
 
         public HistoryRetention history() {
             return storage.history();
-        }
-
-        public BrowserSettings browsers() {
-            return serving.browsers();
         }
     }
 

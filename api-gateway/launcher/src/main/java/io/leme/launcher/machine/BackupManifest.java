@@ -30,7 +30,6 @@ public record BackupManifest(
         Map<String, byte[]> files,
         String encryption) {
     private static final String FLAGS_IN_FORCE = "flags-in-force.json";
-    private static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
 
     /// Tells `leme backup` the flags of this process.
     public static void announce(UpSettings settings) throws IOException {
@@ -75,11 +74,9 @@ public record BackupManifest(
 
     /// Whether the store has published keys that are newer than these.
     public boolean isOutdated(LemeClient store) throws IOException {
-        Optional<KeyValue> stored = store.kv().get(RECORD).first();
-        return stored.isPresent()
-                && record(stored.get())
-                        .find(each -> each.offer().generation() > keys.generation())
-                        .isPresent();
+        return LocalMachine.stored(store)
+                .find(each -> each.offer().generation() > keys.generation())
+                .isPresent();
     }
 
     /// Writes the files of a machine that is alone in its cluster, and has no name or address yet.
@@ -110,18 +107,14 @@ public record BackupManifest(
     /// Ends the invitations and unfinished joins of a restored store: their tokens may have been
     /// used since the backup.
     public static void endInvitations(LemeClient store) throws IOException {
-        Optional<KeyValue> stored = store.kv().get(RECORD).first();
+        Optional<KeyValue> stored = store.kv().get(LocalMachine.RECORD).first();
         if (stored.isPresent()) {
             ClusterRecord next =
-                    record(stored.get())
+                    LocalMachine.parse(stored)
                             .withInvitations(Map::clear)
                             .without(each -> !each.hasStarted());
-            var _ = store.kv().put(RECORD, ByteSequence.utf8(RecordJson.write(next)));
+            var _ = store.kv().put(LocalMachine.RECORD, ByteSequence.utf8(RecordJson.write(next)));
         }
-    }
-
-    private static ClusterRecord record(KeyValue stored) throws IOException {
-        return RecordJson.read(stored.value().toUtf8(), ClusterRecord.class, RECORD.toUtf8());
     }
 
     /// Without the secrets.

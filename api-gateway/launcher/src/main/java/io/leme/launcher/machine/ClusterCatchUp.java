@@ -145,12 +145,12 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                 && !newKeys
                 && !context.settings().machine().acceptsOlderKeys()) {
             throw new StartupException(
-                    ("the data was last served with newer keys (generation %d) than those in %s"
-                                    + " (generation %d), so credentials that 'leme ca finish' has"
-                                    + " ended"
-                                    + " would work again. Put the newest copy of that folder"
-                                    + " there. If it"
-                                    + " is lost, start once with %s, and run 'leme ca replace'")
+                    """
+                    the data was last served with newer keys (generation %d) than those in %s \
+                    (generation %d), so credentials that 'leme ca finish' has ended would work \
+                    again. Put the newest copy of that folder there. If it is lost, start once \
+                    with %s, and run 'leme ca replace'\
+                    """
                             .formatted(
                                     newest,
                                     context.settings().data().keys(),

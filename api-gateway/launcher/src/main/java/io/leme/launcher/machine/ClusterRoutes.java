@@ -85,7 +85,7 @@ public final class ClusterRoutes implements AutoCloseable {
                 Map.ofEntries(
                         Map.entry(
                                 "/leme/cluster/status",
-                                handler("GET", _ -> report().with(LastBackup.read(context)))),
+                                handler("GET", _ -> report().with(LastBackup.read(client)))),
                         Map.entry("/leme/cluster/invitations", forAdministrators(this::invite)),
                         Map.entry("/leme/cluster/removals", forAdministrators(this::remove)),
                         Map.entry(
@@ -122,7 +122,7 @@ public final class ClusterRoutes implements AutoCloseable {
                                         exchange -> forApplicant(exchange, Admissions::join))),
                 Optional.of(
                         new ClusterMetrics(
-                                () -> report().counts(), () -> LastBackup.read(context).time())),
+                                () -> report().counts(), () -> LastBackup.read(client).time())),
                 revocations);
     }
 

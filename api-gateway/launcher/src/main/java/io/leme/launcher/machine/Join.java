@@ -69,7 +69,7 @@ public record Join(
     /// The survivor of a forced cluster has no peers, and may have lost `machine.json`.
     private boolean isMember() throws IOException {
         return !files.isJoining()
-                && (files.saved().filter(each -> !each.peers().isEmpty()).isPresent()
+                && (files.savedWithPeers().isPresent()
                         || (Files.exists(files.data().store()) && files.key().isPresent()));
     }
 

@@ -19,8 +19,8 @@ record LastBackup(long epochMillis) {
     private static final ByteSequence KEY = ByteSequence.utf8("leme/cluster/backup");
 
     /// Needs no quorum, and waits only briefly, because the status must not hang with the store.
-    static LastBackup read(MachineContext context) {
-        try (LemeClient client = context.store().get()) {
+    static LastBackup read(LemeClient client) {
+        try {
             Optional<KeyValue> stored =
                     client.kv()
                             .rangeAsync(

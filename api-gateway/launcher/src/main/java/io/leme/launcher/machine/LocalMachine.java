@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /// Threads: any.
 final class LocalMachine implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMachine.class);
-    private static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
+    static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
     private static final int MAX_CONFLICTS = 100;
     private static final Duration ROUND = Duration.ofSeconds(1);
 
@@ -144,7 +144,7 @@ final class LocalMachine implements AutoCloseable {
         return parse(client.kv().get(RECORD).first());
     }
 
-    private static ClusterRecord parse(Optional<KeyValue> stored) throws IOException {
+    static ClusterRecord parse(Optional<KeyValue> stored) throws IOException {
         return stored.isEmpty()
                 ? ClusterRecord.EMPTY
                 : RecordJson.read(

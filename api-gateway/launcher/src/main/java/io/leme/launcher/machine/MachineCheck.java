@@ -31,7 +31,7 @@ public final class MachineCheck {
                     data.root() + " has not finished joining; repeat 'leme up --join'");
         }
         files.finishInstallation();
-        Optional<MachineFiles.Saved> saved = files.saved().filter(each -> !each.peers().isEmpty());
+        Optional<MachineFiles.Saved> saved = files.savedWithPeers();
         // The store ignores a flag that was left on, so such a start gets the usual checks.
         if (settings.machine().forced()
                 && Files.notExists(data.store().resolve("force-new-cluster.done"))) {

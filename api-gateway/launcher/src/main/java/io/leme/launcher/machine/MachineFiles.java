@@ -47,6 +47,11 @@ public record MachineFiles(UpDataDirectory data) {
         return read(MACHINE, Saved.class);
     }
 
+    /// Returns the saved machine only if its cluster has other machines.
+    Optional<Saved> savedWithPeers() throws IOException {
+        return saved().filter(each -> !each.peers().isEmpty());
+    }
+
     void save(Saved saved) throws IOException {
         write(MACHINE, RecordJson.write(saved));
     }

@@ -28,7 +28,7 @@ public record Move(UpDataDirectory data) {
     }
 
     private Optional<MachineFiles.Saved> member() throws IOException {
-        return new MachineFiles(data).saved().filter(each -> !each.peers().isEmpty());
+        return new MachineFiles(data).savedWithPeers();
     }
 
     /// As [MoveOptions#chooseAddress].

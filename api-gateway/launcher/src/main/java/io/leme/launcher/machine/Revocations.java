@@ -211,10 +211,7 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
 
     /// Only other machines wait for a confirmation. They need that of a read-only gateway too.
     private boolean hasPeers() throws IOException {
-        return new MachineFiles(context.settings().data())
-                .saved()
-                .filter(saved -> !saved.peers().isEmpty())
-                .isPresent();
+        return new MachineFiles(context.settings().data()).savedWithPeers().isPresent();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.launcher.cli.TestMachine.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -39,7 +40,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("cluster")
 class BackupAndRestoreTest {
-    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
     private static final PrintStream QUIET = new PrintStream(OutputStream.nullOutputStream());
 
     @AutoClose private final Closer closer = new Closer();
@@ -47,10 +47,6 @@ class BackupAndRestoreTest {
 
     private TestMachine machine(String name) {
         return closer.add(new TestMachine(folder.resolve(name)));
-    }
-
-    private static void write(TestMachine machine, String name) throws Exception {
-        machine.send("POST", SECRETS, "{\"metadata\":{\"name\":\"" + name + "\"}}");
     }
 
     private Path key() {
@@ -95,11 +91,11 @@ class BackupAndRestoreTest {
                 machine("a").found("--name=a", "--encrypt-secrets", "--token-auth-file=" + tokens);
         TestMachine b = machine("b").join(a.invite(), "--name=b");
         String unused = a.invite();
-        write(a, "saved");
+        a.writeSecret("saved");
         assertThatThrownBy(() -> backUp(b)).hasMessageContaining("--create-key");
         Path file = backUp(b, "--create-key");
         assertThat(stored(a, "leme/cluster/backup")).matches("\\{\"epochMillis\":\\d{13}}");
-        write(a, "lost");
+        a.writeSecret("lost");
 
         TestMachine restored = machine("restored");
         assertThatThrownBy(() -> restore(file, restored)).hasMessageContaining("is running");
@@ -133,7 +129,7 @@ class BackupAndRestoreTest {
         var _ = catchThrowable(() -> a.start(""));
         eventually(Promised.SHUTDOWN, a::isStopped);
         assertThat(a.data.resolve("cluster/superseded")).exists();
-        write(restored, "goes-on");
+        restored.writeSecret("goes-on");
         restored.close();
         assertThatThrownBy(() -> a.start("")).hasMessageContaining("another history");
         Files.delete(a.data.resolve("cluster/superseded"));
@@ -168,7 +164,7 @@ class BackupAndRestoreTest {
         GeneratedKeyFile.write(keys, GeneratedKeyFile.text(List.of(byHand)));
         assertEventually(() ->
                 assertThat(stored(a, "leme/cluster/machines/leme")).contains(byHand.fingerprint()));
-        write(a, "saved");
+        a.writeSecret("saved");
         Path file = backUp(a, "--create-key");
         a.close();
 
@@ -186,7 +182,7 @@ class BackupAndRestoreTest {
         a.start(a.ports(), archive, "--archive-key-file=" + key(), "--encrypt-secrets");
         assertEventually(
                 () -> assertThat(stored(a, ArchivedManifest.KEY)).doesNotContain("PRIVATE"));
-        write(a, "saved");
+        a.writeSecret("saved");
         TestMachine copy = machine("copy");
         assertEventually(() ->
                 assertThatCode(
@@ -246,6 +242,6 @@ class BackupAndRestoreTest {
         assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();
         start(a);
         assertThatThrownBy(() -> start(b)).hasMessageContaining("another history");
-        write(a, "goes-on");
+        a.writeSecret("goes-on");
     }
 }

@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.launcher.cli.TestMachine.SECRETS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("cluster")
 class KeyRotationTest {
-    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
     @AutoClose private final Closer closer = new Closer();
 
@@ -32,10 +32,6 @@ class KeyRotationTest {
 
     private TestMachine machine(String name) {
         return closer.add(new TestMachine(folder.resolve(name)));
-    }
-
-    private static void write(TestMachine machine, String name) throws Exception {
-        machine.send("POST", SECRETS, "{\"metadata\":{\"name\":\"" + name + "\"}}");
     }
 
     private static Path keyFile(TestMachine machine) {
@@ -65,7 +61,7 @@ class KeyRotationTest {
     @Test
     void encryptionIsTurnedOnAndItsKeyRotatedWhileAMachineIsOff() throws Exception {
         TestMachine a = machine("a").found("--name=a");
-        write(a, "early");
+        a.writeSecret("early");
         TestMachine b = machine("b").join(a.invite(), "--name=b");
         assertEventually(() -> b.leme().output("encryption rotate"));
         Entry.Key first = writingKey(a);
@@ -84,7 +80,7 @@ class KeyRotationTest {
         assertThat(a.leme().output("settings set --dry-run --event-ttl 2h"))
                 .contains("Would change");
 
-        write(b.start(""), "late");
+        b.start("").writeSecret("late");
         assertThat(a.send("GET", SECRETS, "")).contains("early", "late");
         assertThat(b.send("GET", SECRETS, "")).contains("early", "late");
         try (var store = a.store("gateway")) {
@@ -92,7 +88,7 @@ class KeyRotationTest {
             // As if a rotation had passed a gateway that was paused.
             store.kv().put(utf8(RetiredKeys.marker(writingKey(b))), utf8(""));
         }
-        assertThatThrownBy(() -> write(b, "stale")).hasMessageContaining("Conflict");
+        assertThatThrownBy(() -> b.writeSecret("stale")).hasMessageContaining("Conflict");
     }
 
     @Test
@@ -111,7 +107,7 @@ class KeyRotationTest {
         b.close();
         assertEventually(() -> a.send("GET", "/readyz", ""));
 
-        write(b.start(""), "late");
+        b.start("").writeSecret("late");
         assertThat(stored(a, "late")).startsWith("k8s:enc:secretbox:v1:key2:");
     }
 
@@ -133,7 +129,7 @@ class KeyRotationTest {
         a.leme().output("kubeconfig leaked");
         FileTrees.copy(a.data.resolve("pki"), folder.resolve("first-day"));
         a.leme().output("encryption rotate");
-        write(a, "kept");
+        a.writeSecret("kept");
         a.leme().output("ca replace");
         a.close();
         Files.move(a.data.resolve("cluster"), folder.resolve("lost"));

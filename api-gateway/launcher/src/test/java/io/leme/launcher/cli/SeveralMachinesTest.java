@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.launcher.cli.TestMachine.SECRETS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("cluster")
 class SeveralMachinesTest {
-    private static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
     @AutoClose private final Closer closer = new Closer();
     @TempDir Path folder;
@@ -33,15 +33,11 @@ class SeveralMachinesTest {
         return closer.add(new TestMachine(folder.resolve(name)));
     }
 
-    private static void write(TestMachine machine, String name) throws Exception {
-        machine.send("POST", SECRETS, "{\"metadata\":{\"name\":\"" + name + "\"}}");
-    }
-
     @Test
     void theFirstMachineIsReplacedAndThenTheKeysThatItHad() throws Exception {
         TestMachine a =
                 machine("a").found("--name=a", "--encrypt-secrets", "--tls-san=api.example");
-        write(a, "old");
+        a.writeSecret("old");
         String stolen = a.kubeconfig();
         TestMachine b = machine("b");
         TestMachine c = machine("c");
@@ -107,19 +103,19 @@ class SeveralMachinesTest {
             Path obstacle = Files.createDirectories(b.data.resolve("cluster/" + file + ".new/x"));
             assertThatThrownBy(() -> b.join(invitation)).hasMessageContaining(file);
             assertThatThrownBy(() -> b.start(b.ports())).hasMessageContaining("finished joining");
-            write(a, file);
+            a.writeSecret(file);
             Files.delete(obstacle);
         }
         assertThatThrownBy(() -> machine("c").join(invitation)).hasMessageContaining("used");
 
-        write(b.join(invitation), "joined");
+        b.join(invitation).writeSecret("joined");
         assertThat(b.votes()).containsExactly(false, true);
         assertThat(b.data.resolve("cluster/inherited-token-auth-file"))
                 .hasSameTextualContentAs(tokens);
         assertCloneIsRefused(b);
         assertEventually(() -> assertThat(b.data.resolve("cluster/client-urls")).exists());
         b.close();
-        write(a, "alone");
+        a.writeSecret("alone");
         assertThatThrownBy(() -> b.start("--force-new-cluster")).hasMessageContaining("is running");
         Path store = Files.move(b.data.resolve("store"), folder.resolve("lost"));
         assertThatThrownBy(() -> b.start("")).hasMessageContaining("store is lost");
@@ -136,7 +132,7 @@ class SeveralMachinesTest {
         assertThatThrownBy(() -> b.start("--force-new-cluster --encrypt-secrets"))
                 .hasMessageContaining("encryption.yaml is missing");
         b.start("--force-new-cluster").send("GET", SECRETS + "/alone", "");
-        write(machine("c").join(b.invite(), "--name=leme"), "regrown");
+        machine("c").join(b.invite(), "--name=leme").writeSecret("regrown");
         b.close();
         assertThat(b.start("--force-new-cluster").votes()).containsExactly(false, true);
     }

@@ -21,6 +21,8 @@ import java.util.List;
 
 /// A machine of a cluster, as a `leme up` in this process with ports of its own.
 final class TestMachine implements AutoCloseable {
+    static final String SECRETS = "/api/v1/namespaces/default/secrets";
+
     final Path data;
     final int gatewayPort = FreePorts.take();
     final int clientPort = FreePorts.take();
@@ -82,6 +84,10 @@ final class TestMachine implements AutoCloseable {
         var response = sendAs(kubeconfig(), method, path, body);
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body();
+    }
+
+    void writeSecret(String name) throws Exception {
+        send("POST", SECRETS, "{\"metadata\":{\"name\":\"" + name + "\"}}");
     }
 
     /// @param identity such as `admin` or `operator`
