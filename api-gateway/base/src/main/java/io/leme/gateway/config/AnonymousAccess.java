@@ -6,7 +6,7 @@ public enum AnonymousAccess {
     HEALTH_AND_VERSION,
     /// That, and what roles grant to the user `system:anonymous`.
     BY_ROLES,
-    /// The same, unless `--authentication-config` decides.
+    /// As [#BY_ROLES], unless `--authentication-config` configures anonymous access.
     BY_ROLES_OR_FILE,
     /// Nothing.
     NONE

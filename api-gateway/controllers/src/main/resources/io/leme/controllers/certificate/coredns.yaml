@@ -50,7 +50,7 @@ metadata:
   name: kube-dns
   labels: {k8s-app: kube-dns, kubernetes.io/name: CoreDNS, kubernetes.io/cluster-service: "true"}
 spec:
-  # The tenth address of the services' network, which is fixed in `leme up`.
+  # The tenth address of the services' network, as in kubeadm.
   clusterIP: "${DNS_ADDRESS}"
   selector: {k8s-app: kube-dns}
   ports:

@@ -22,7 +22,7 @@ public interface Encryption extends AutoCloseable {
     /// Sets what runs when values that were unreadable may have become readable.
     default void onNewKeys(Runnable listener) {}
 
-    /// The one in effect.
+    /// The configuration that is in effect.
     default EncryptionConfig configuration() {
         return EncryptionConfig.NONE;
     }

@@ -29,7 +29,8 @@ public record EncryptionConfig(List<Rule> rules, String hash) {
 
     /// A provider. One with several keys has an entry for each.
     public sealed interface Entry {
-        /// The same for all providers that read each other's values. It does not reveal a key.
+        /// A digest that is equal for providers that read each other's values. It does not reveal a
+        /// key.
         default String fingerprint() {
             return switch (this) {
                 case Unencrypted _ -> "identity";

@@ -79,7 +79,7 @@ public final class Exchange {
         return user;
     }
 
-    /// That of the caller's credentials.
+    /// Tells whether the caller's credentials have been revoked.
     public RevocationCheck revocation() {
         return revocation;
     }

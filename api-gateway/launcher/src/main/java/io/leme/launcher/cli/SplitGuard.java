@@ -43,10 +43,11 @@ import org.slf4j.LoggerFactory;
 /// Keeps two clusters that share keys, but not a history, from serving side by side. A *rival* is a
 /// member of the other one that has a quorum.
 ///
-/// A machine does not start beside a rival. If both run, the later history wins, because an
-/// operator has asked for it: its machines keep looking at the former addresses, and leave their
-/// own in a rival's store. A machine that finds a later rival there stops, and stays down until an
-/// operator decides. If the rival goes on, as an earlier release does, the later cluster stops.
+/// A machine refuses to start beside a rival. If both clusters already run, the one that was
+/// restored or forced later wins, because an operator has asked for it. Its machines poll the
+/// former addresses, and write their own address into a rival's store. A machine that finds such an
+/// entry stops, and stays down until an operator decides. If the rival keeps running, as an earlier
+/// release does, the later cluster stops instead.
 final class SplitGuard {
     private static final Logger LOG = LoggerFactory.getLogger(SplitGuard.class);
     private static final ByteSequence RECORD = ByteSequence.utf8(RestoreRecord.KEY);
@@ -65,7 +66,7 @@ final class SplitGuard {
 
     private record Rival(String url, long epochMillis) {}
 
-    /// The members that a forced start leaves behind.
+    /// The URLs of the members that `--force-new-cluster` removes.
     private final List<String> abandoned;
 
     /// Refuses a start beside a rival. The store has not been started, and certificates are valid.
@@ -95,7 +96,8 @@ final class SplitGuard {
         }
     }
 
-    /// Returns whether the directory has a member.
+    /// Reads the IDs and the restore record from the data directory. Returns false if the directory
+    /// has no store yet.
     private boolean identify() throws IOException {
         Optional<MemberDirectory.Owner> owner = MemberDirectory.owner(data.store());
         if (owner.isPresent()) {
@@ -161,7 +163,7 @@ final class SplitGuard {
                                                         RECORD, ByteSequence.utf8(own.text())),
                                                 Operation.delete(SUCCESSOR)));
             } catch (StoreException refused) {
-                // As under an alarm, which only a running member can clear.
+                // An alarm refuses writes, and only a running member can clear it.
                 LOG.debug("The next round has to record the restore", refused);
             }
         } else if (stored.clusterId() == clusterId && !stored.equals(own)) {
@@ -170,7 +172,7 @@ final class SplitGuard {
         }
     }
 
-    /// Returns the reason to stop.
+    /// Looks for rivals once. Returns the reason to stop, if there is one.
     private Optional<String> round(LemeClient client) throws IOException {
         try {
             shareRecord(client);
@@ -205,7 +207,8 @@ final class SplitGuard {
         return Optional.empty();
     }
 
-    /// The note in the store is only a hint: its writer has to be found serving.
+    /// Returns the later cluster that has written its address into this store, if it still serves
+    /// there.
     private Optional<Rival> successor(LemeClient client) {
         return rivalAmong(read(client, SUCCESSOR, true).stream()).filter(this::isLater);
     }
@@ -214,8 +217,8 @@ final class SplitGuard {
         return rival.epochMillis() > own.epochMillis();
     }
 
-    /// Returns the message. Having been replaced is remembered, or this machine would take over
-    /// when its successor restarts.
+    /// Returns the message with which this machine stops. A later rival is recorded on disk,
+    /// because this machine would otherwise take over while that one restarts.
     private String yieldTo(Rival rival) {
         String problem =
                 "the member at %s has this cluster's keys, but another history"
@@ -242,7 +245,7 @@ final class SplitGuard {
         return data.cluster().resolve("superseded");
     }
 
-    /// Tells this store from one that is restored here later.
+    /// The cluster ID, which keeps the marker from applying to a store that is restored here later.
     private String idLine() {
         return Long.toHexString(clusterId) + "\n";
     }
@@ -259,7 +262,8 @@ final class SplitGuard {
                 .max(Comparator.comparingLong(Rival::epochMillis));
     }
 
-    /// Empty also for a server with other keys, which fails the handshake.
+    /// Returns the rival at a URL. A server with another CA is none, because it fails the
+    /// handshake.
     private Optional<Rival> rivalAt(String url) {
         try (var socket = new Socket(Proxy.NO_PROXY)) {
             // Much cheaper than a client, for the addresses at which nothing runs any more.

@@ -65,7 +65,7 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
         }
     }
 
-    /// Also checks the line.
+    /// Returns `--key-file`, and throws if the command line has any problem.
     static Path keyFile(CommandLine line) {
         if (line.path("--key-file").isEmpty()) {
             line.problem("--key-file is required");
@@ -170,7 +170,7 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
         throw new IOException("the keys or settings keep changing; repeat this command later");
     }
 
-    /// A store that is out of space still deserves its backup.
+    /// A failure to record the time must not fail the backup, because a full store refuses writes.
     private void record(LemeClient member, long millis) {
         try {
             var _ =

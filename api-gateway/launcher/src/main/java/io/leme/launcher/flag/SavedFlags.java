@@ -120,7 +120,8 @@ public record SavedFlags(
         line.given().stream().filter(flag -> unsets(line, flag)).forEach(line::forget);
     }
 
-    /// Where there is a default, an empty value can have a meaning of its own.
+    /// Whether an empty value removes the flag. It does not if the flag has a default, because the
+    /// empty value can then have a meaning of its own.
     public static boolean unsets(CommandLine line, String flag) {
         return line.text(flag).isEmpty() && line.flag(flag).defaultValue().isEmpty();
     }

@@ -12,7 +12,7 @@ import java.util.Set;
 
 /// Reads the file of `leme up --config`: a YAML mapping from the names of flags to their values.
 public final class UpConfigFile {
-    /// Its values have commas of their own.
+    /// The flag that is repeated for each item of a list, because its values contain commas.
     private static final String REPEATED = "tls-sni-cert-key";
 
     private static final Set<String> PATHS = Set.of("FILE", "DIR");

@@ -117,7 +117,7 @@ public record BackupManifest(
         }
     }
 
-    /// Without the secrets.
+    /// Leaves out the secrets.
     @Override
     public String toString() {
         return "manifest with " + keys;

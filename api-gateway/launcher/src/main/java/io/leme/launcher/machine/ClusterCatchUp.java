@@ -19,25 +19,26 @@ import org.slf4j.LoggerFactory;
 /// Gets what the cluster has changed while this machine was off, after its store has caught up and
 /// before its gateway starts.
 ///
-/// @param newKeys whether this start has created the CA, which then revives no old one
+/// @param newKeys whether this start has created the CA, so that it can't be a retired one
 /// @param progress is told why it waits
 public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<String> progress) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCatchUp.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final String ACCEPT = "--accept-older-keys";
 
-    /// What has to follow.
+    /// What `leme up` has to do next.
     public enum Outcome {
         SERVE,
         START_AGAIN
     }
 
-    /// A machine with peers waits for the right encryption keys, because they need its vote.
+    /// Catches up. Without the right encryption keys, a machine with peers waits and does not exit,
+    /// because the peers need its vote.
     ///
     /// @throws StartupException if the keys are older than the data
     public Outcome run() throws IOException, InterruptedException {
         UpSettings settings = context.settings();
-        // A copy of another cluster has that one's record.
+        // The record in a copied store describes the original cluster.
         if (settings.inMemory()
                 || settings.follows()
                 || Files.exists(settings.data().backupMarker())) {
@@ -105,7 +106,8 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
         return Optional.empty();
     }
 
-    /// Has the keys with which it has served last, because others must not count as the newest.
+    /// The facts of this machine while it waits. They name the keys with which it has served last,
+    /// because the refused keys must not count as the newest.
     private MachineFacts waiting(
             MachineFacts.Settings loaded, LoadedKeys own, String objection, List<MachineFacts> all)
             throws IOException {

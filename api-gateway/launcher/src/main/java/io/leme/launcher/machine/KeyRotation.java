@@ -43,10 +43,12 @@ final class KeyRotation {
     private final LocalMachine local;
     private final LemeClient client;
 
-    /// The rewrite of the keys with this id has reached this key.
+    /// The ID of the published keys under which the secrets are being rewritten.
     private String rewriting = "";
 
+    /// The store key of the last secret that the rewrite has reached.
     private String position = "";
+
     private long rewritten;
 
     /// @param begin whether a rotation is to begin if none is under way
@@ -118,7 +120,8 @@ final class KeyRotation {
         return new ArrayList<>(rule.providers());
     }
 
-    /// Also if it gets them only with its next start, after which a generated key would be lost.
+    /// Whether a machine uses `--encryption-provider-config`, or will after its next start. That
+    /// start would lose a generated key.
     private static boolean hasOwnKeys(MachineFacts machine) {
         return !machine.encryption().generated()
                 || machine.settings().pending().contains("--encryption-provider-config");
@@ -160,7 +163,8 @@ final class KeyRotation {
         return provider;
     }
 
-    /// If another machine has been faster, the next call goes on from its step.
+    /// Publishes the keys of a step. If another machine has published first, the next call
+    /// continues from that machine's step.
     private void publish(List<Entry> providers, Step step) throws IOException {
         var content = new SharedEncryption.Content(GeneratedKeyFile.text(providers), step);
         var _ = local.shared().encryption().publish(content, local.keys());
@@ -201,7 +205,7 @@ final class KeyRotation {
         return false;
     }
 
-    /// A secret that has changed meanwhile has the new key already.
+    /// Skips a secret that has changed since it was read, because that write used the new key.
     private void rewrite(KeyValue secret, ValueTransformer keys) {
         String key = secret.key().toUtf8();
         ValueTransformer.Plain plain;

@@ -10,14 +10,15 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/// What a machine has loaded, which it keeps current in a key of its own. Release 0.5 writes none.
+/// The settings and encryption keys that a machine has loaded. Each machine keeps them current
+/// under its own key in the store. Release 0.5 writes none.
 ///
-/// @param publicKey tells it from an earlier machine of its name
+/// @param publicKey distinguishes the machine from an earlier one with the same name
 record MachineFacts(
         String name, String publicKey, String gateway, Settings settings, Encryption encryption) {
     private static final String PREFIX = "leme/cluster/machines/";
 
-    /// The lists have names of flags.
+    /// The machine's settings. Each list holds names of flags.
     ///
     /// @param seen the id of the cluster's settings that it has installed or refused
     /// @param refusal why it has not installed them; empty if it has
@@ -36,7 +37,7 @@ record MachineFacts(
             List<String> overridden) {}
 
     /// @param keys with which it has served last
-    /// @param change orders the last changes of the keys of all machines
+    /// @param change a sequence number; the machine that changed its keys last has the highest
     /// @param generated whether they are those of `pki/encryption.yaml`
     /// @param fault why it is not ready; empty if it is
     /// @param waits whether it waits for other keys before it serves

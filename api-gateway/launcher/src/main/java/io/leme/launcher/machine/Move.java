@@ -43,7 +43,7 @@ public record Move(UpDataDirectory data) {
         });
     }
 
-    /// Makes the directory that of the new address. The caller holds its lock.
+    /// Records the new address in the data directory. The caller holds the directory's lock.
     ///
     /// @param movedPeers the new peer URLs of other members
     /// @throws StartupException if the original answers

@@ -209,7 +209,7 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
         }
     }
 
-    /// Only other machines wait for a confirmation. They need that of a read-only gateway too.
+    /// Whether other machines may wait for this gateway's confirmation, even if it is read-only.
     private boolean hasPeers() throws IOException {
         return new MachineFiles(context.settings().data()).savedWithPeers().isPresent();
     }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Keeps `pki/encryption.yaml` that of the cluster, and decides whether this machine's keys agree
-/// with those of the others.
+/// Keeps `pki/encryption.yaml` equal to the keys that the cluster has published, and checks whether
+/// this machine and the others can read each other's values.
 ///
 /// Threads: one at a time.
 final class SharedEncryption {
@@ -38,7 +38,7 @@ final class SharedEncryption {
     /// @param text of the file
     record Content(String text, Step step) {}
 
-    /// The published content that the file was last written with.
+    /// The published version that was last written to the file.
     record Installed(String id, Step step) {}
 
     SharedEncryption(MachineContext context, LemeClient client) {
@@ -73,8 +73,9 @@ final class SharedEncryption {
         }
     }
 
-    /// A machine that is restored or has joined does not know what its file began with. If the
-    /// cluster has served last with the file's keys, the published ones must not replace them.
+    /// Whether the file was edited after the keys were published, and so must not be replaced. A
+    /// restored or joined machine has no record of that, so it checks whether the cluster has
+    /// served last with the file's keys.
     private boolean isEditedSince(Content published) throws IOException {
         if (published.step() != Step.DONE
                 || files.encryption().isPresent()
@@ -125,8 +126,9 @@ final class SharedEncryption {
                 .map(SharedEncryption::unreadableFor);
     }
 
-    /// Why a machine that serves is not ready. Of two that disagree, the one that has changed its
-    /// keys yields, so that one wrong file does not take all machines from a load balancer.
+    /// Why a serving machine is not ready. If two machines disagree, only the one that changed its
+    /// keys later becomes unready, so that one wrong file does not take all machines from a load
+    /// balancer.
     static Optional<String> fault(String name, LoadedKeys own, List<MachineFacts> all) {
         long change = changeOf(name, own, all);
         return all.stream()
@@ -140,7 +142,7 @@ final class SharedEncryption {
         return other.name() + " lacks the encryption key with which it would write";
     }
 
-    /// The place of these keys in the order of all changes.
+    /// The sequence number of these keys: the stored one, or the next one if the keys are new.
     static long changeOf(String name, LoadedKeys own, List<MachineFacts> all) {
         return all.stream()
                 .filter(each -> each.name().equals(name) && each.encryption().keys().equals(own))

@@ -87,7 +87,7 @@ final class SharedSettings {
         LOG.info("Installed the cluster's settings");
     }
 
-    /// Those that this machine would have with other shared flags.
+    /// Returns the settings that this machine would have with these shared flags.
     ///
     /// @throws UsageException with all problems
     UpSettings settingsWith(SavedFlags shared) {
@@ -141,7 +141,7 @@ final class SharedSettings {
         StartFlags start = context.start();
         Map<String, String> next = current().digests(data);
         Map<String, String> stated = start.stated().digests(data);
-        // A file with shared settings claims to have all of them.
+        // A config file with shared settings is taken to list all of them.
         boolean whole = start.configured().stream().anyMatch(SavedFlags::isShared);
         // On a machine that has joined, the names of its file only add to the cluster's.
         Set<String> unstated = files.hasJoined() ? Set.of("--tls-san") : Set.of();

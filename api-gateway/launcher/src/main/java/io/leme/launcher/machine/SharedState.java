@@ -43,7 +43,7 @@ final class SharedState {
         return encryption;
     }
 
-    /// Those of the last round, which needs no quorum.
+    /// The facts that the last round has read. Returning them needs no quorum.
     List<MachineFacts> facts() {
         return facts;
     }
@@ -114,8 +114,8 @@ final class SharedState {
         helpWaiting(own, keys);
     }
 
-    /// Publishes keys that were changed by hand for a machine that has missed that, once all
-    /// running machines have the same.
+    /// Publishes hand-edited keys once all running machines have them, so that a machine that was
+    /// off gets them too.
     private void helpWaiting(MachineFacts own, ClusterKeys keys) throws IOException {
         boolean needed =
                 facts.stream()

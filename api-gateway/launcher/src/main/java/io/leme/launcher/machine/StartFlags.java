@@ -35,7 +35,7 @@ public record StartFlags(
     private static final String CONFIG = "--config";
     private static final String LOG_FORMAT = "--logging-format";
 
-    /// Makes the directory that of a member, if the line asks for it.
+    /// Joins a cluster or moves the machine first, if the command line asks for it.
     public interface Joiner {
         void join(CommandLine line) throws IOException, InterruptedException;
     }
@@ -110,7 +110,7 @@ public record StartFlags(
         return Set.copyOf(config.given());
     }
 
-    /// With a file, only the machine's identity is remembered, and what a join has handed down.
+    /// With a config file, only the machine's identity and the flags from its join are remembered.
     private static Optional<SavedFlags> lastStart(CommandLine line, boolean clusterHasSettings)
             throws IOException {
         boolean hasFile = line.path(CONFIG).isPresent();
@@ -141,7 +141,8 @@ public record StartFlags(
         return settings.machine().localSettings();
     }
 
-    /// What the next start remembers. It must not outlast its removal from the file.
+    /// The flags that the next start remembers. Those of the config file are left out, except the
+    /// machine's identity, so that removing one from the file ends it.
     SavedFlags toRemember() {
         return settings.machine()
                 .flags()

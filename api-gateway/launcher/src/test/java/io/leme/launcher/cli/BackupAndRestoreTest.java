@@ -125,7 +125,8 @@ class BackupAndRestoreTest {
         joined.send("GET", SECRETS + "/saved", "");
         joined.close();
 
-        // It may be told before it serves, or afterwards.
+        // The old machine learns of the restore during its start or soon after, so the start may
+        // fail.
         var _ = catchThrowable(() -> a.start(""));
         eventually(Promised.SHUTDOWN, a::isStopped);
         assertThat(a.data.resolve("cluster/superseded")).exists();

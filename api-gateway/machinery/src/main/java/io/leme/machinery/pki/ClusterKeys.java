@@ -52,7 +52,7 @@ public record ClusterKeys(long generation, Map<String, String> files) {
         return read(folder, PAIRS);
     }
 
-    /// The same for a machine that may not have needed the signer's CA yet.
+    /// Reads the keys of a machine, which may not have the signer's CA yet.
     public static ClusterKeys readExisting(Path folder) throws IOException {
         boolean signs = Files.exists(folder.resolve("signer"));
         return read(

@@ -56,7 +56,8 @@ public record FlagSpec(
         return valueName.isEmpty();
     }
 
-    /// The reverse of [#parse], for a flag that only `--help-all` lists.
+    /// Returns a line from which [#parse] reads this flag. The line lacks the `*` that would list
+    /// the flag in the short help.
     public String declaration() {
         return (String.join(" ", names) + " " + valueName).strip()
                 + (defaultValue.isEmpty() ? "" : " = " + defaultValue)

@@ -68,7 +68,7 @@ public final class SnapshotDownload {
         }
     }
 
-    /// The same into a stream, which stays open.
+    /// Downloads the snapshot into a stream, and leaves that open.
     public void to(OutputStream stream) throws IOException {
         try (var connection = new MemberConnection(member)) {
             download(connection, stream);

@@ -20,7 +20,7 @@ public record RestoreRecord(
     /// Its key in the store.
     public static final String KEY = "leme/cluster/restore";
 
-    /// That of a cluster which was never restored.
+    /// The record of a cluster that was never restored.
     public static final RestoreRecord NONE = new RestoreRecord(0, 0, false, List.of());
 
     private static final String FILE = "cluster/restore";

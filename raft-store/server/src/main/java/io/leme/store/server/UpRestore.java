@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
     private static final long BUMP = 1_000_000_000;
 
-    /// More than a cluster writes on average.
+    /// More revisions than a cluster writes on average.
     private static final long REVISIONS_PER_MILLI = 100;
 
     /// Puts the keys into the directory.
@@ -111,8 +111,8 @@ public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
         }
     }
 
-    /// A server with other keys is of no concern. Without a valid certificate here, the check is
-    /// left to the start.
+    /// Ignores servers with another CA. If the directory has no valid certificate, the check is
+    /// left to the next start.
     private void requireStopped(List<String> urls) throws IOException {
         Path pki = root.resolve("pki");
         if (Files.notExists(pki.resolve("operator.key"))) {

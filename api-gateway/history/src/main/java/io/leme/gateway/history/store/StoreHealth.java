@@ -70,7 +70,7 @@ public record StoreHealth(
             @Nullable String release,
             @Nullable List<BrokenLink> brokenLinks) {}
 
-    /// The calls of one member to another get no answer. Both are IDs.
+    /// A member that can't reach another one. Both are given by their IDs.
     public record BrokenLink(String from, String to) {}
 
     /// @param limitBytes the size that the quota and the free space allow; 0 if unknown
@@ -98,7 +98,7 @@ public record StoreHealth(
         return voters() / 2 + 1;
     }
 
-    /// Whether a member tells which members reach each other. etcd and Leme 0.5 do not.
+    /// Whether any member reports broken links between members. etcd and Leme 0.5 report none.
     @JsonProperty
     public boolean linksChecked() {
         return figures().anyMatch(each -> each.brokenLinks() != null);
@@ -108,15 +108,15 @@ public record StoreHealth(
         return members.stream().flatMap(each -> Stream.ofNullable(each.status()));
     }
 
-    /// Whether any member knows that the calls of `from` to `to` get no answer.
+    /// Whether any member reports that `from` can't reach `to`.
     public boolean isBroken(MemberHealth from, MemberHealth to) {
         var link = new BrokenLink(from.id(), to.id());
         return figures()
                 .anyMatch(each -> each.brokenLinks() != null && each.brokenLinks().contains(link));
     }
 
-    /// How many more voters may fail. Only those count that answer, have a leader, are not sick,
-    /// and all reach each other. One that reaches a quorum is not enough, because its log may be
+    /// How many more voters may fail. A voter counts only if it answers, has a leader, is not sick,
+    /// and reaches all others that count. Reaching a quorum is not enough, because its log may be
     /// too short to win an election.
     @JsonProperty
     public long survives() {

@@ -44,7 +44,8 @@ record HealthReport(
         unreached = Set.copyOf(unreached);
     }
 
-    /// Of a member on which nobody may count: before its first round, and when it has diverged.
+    /// The report of a member that others must not rely on, because it has not checked its health
+    /// yet or has diverged.
     static HealthReport unfit(long member) {
         return new HealthReport(member, Set.of(Flag.HAS_ROOM), 0, -1, Set.of());
     }

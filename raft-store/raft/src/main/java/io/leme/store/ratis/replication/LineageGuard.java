@@ -36,8 +36,8 @@ public final class LineageGuard {
         this.own = own;
     }
 
-    /// Called for each call that is not Raft's own. A member that has diverged refuses all, because
-    /// an empty or a damaged caller has no lineage, and would copy the state of another past.
+    /// Called for each call that is not Raft's own. A member that has diverged refuses them all,
+    /// because a caller may send no lineage, and would then copy a forked state.
     ///
     /// @param leads whether this member is the leader
     /// @throws StreamException if the call is refused
@@ -53,14 +53,14 @@ public final class LineageGuard {
         admit(stream);
     }
 
-    /// Until then, the state may be from before a fork.
+    /// Refuses calls until the log is replayed, because the state may still be from before a fork.
     private void requireReplayed() {
         if (!replayed.getAsBoolean()) {
             throw new StreamException(GrpcCode.UNAVAILABLE, "the member still replays its log");
         }
     }
 
-    /// Refuses a caller with another past.
+    /// Refuses a caller whose history has forked from this member's.
     private void admit(PeerStream stream) {
         if (stream.lineage().filter(own.get()::contradicts).isPresent()) {
             throw otherPast();

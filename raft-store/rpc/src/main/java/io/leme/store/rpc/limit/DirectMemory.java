@@ -42,7 +42,7 @@ public final class DirectMemory {
                 StoreBudget.ofHeap().watchQueueBytes());
     }
 
-    /// The size of the pool is checked first, because it is cheaper to get.
+    /// Checks the pool's size before its pinned memory, because the size is cheaper to read.
     private static boolean exceeds(long bytes) {
         PooledByteBufAllocator pool = PooledByteBufAllocator.DEFAULT;
         return pool.metric().usedDirectMemory() > bytes && pool.pinnedDirectMemory() > bytes;

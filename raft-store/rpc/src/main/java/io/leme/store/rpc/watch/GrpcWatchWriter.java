@@ -11,9 +11,9 @@ import io.leme.store.watch.WatchMessage;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/// Sends watch messages one by one through gRPC, for in-process calls. Each gets its own objects
-/// for the events, so a large one waits for heap in [ResponseMemory]. It holds that until the
-/// client asks for more, or has had time to take the message.
+/// Sends watch messages through gRPC one at a time, for in-process calls. Each message copies its
+/// events to the heap, so a large one first reserves that heap in [ResponseMemory]. The reservation
+/// ends when the client asks for more, or has had time to take the message.
 final class GrpcWatchWriter implements WatchWriter {
     private static final int EVENT_BYTES = 200;
     private static final long HANDOVER_MILLIS = 1000;

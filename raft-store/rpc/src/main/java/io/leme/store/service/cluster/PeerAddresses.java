@@ -155,7 +155,8 @@ public final class PeerAddresses {
         private long runs;
         private List<PeerEndpoint> lastListed = List.of();
 
-        /// Nothing is searched then, because another member may answer at a listed URL.
+        /// Whether the member has announced its URL. If so, no other URL is tried, because another
+        /// member may answer at a listed one.
         private boolean located;
 
         Route(long member, PeerEndpoint first) {

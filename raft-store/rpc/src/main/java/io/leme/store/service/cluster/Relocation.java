@@ -140,8 +140,8 @@ public final class Relocation {
             }
         }
 
-        /// A member whose URL this one has taken gets one that leads nowhere, until it has recorded
-        /// its own. Members that have exchanged addresses would wait for each other.
+        /// A member whose URL this one has taken gets an unreachable URL until it has recorded its
+        /// new one. Otherwise, members that have exchanged addresses would wait for each other.
         private CompletableFuture<?> record(Optional<Long> holder) {
             return holder.map(id ->
                             members.update(id, List.of("https://%x.invalid:2380".formatted(id))))

@@ -94,7 +94,7 @@ public final class StoreMetrics {
                 "Version of the server.",
                 "server_version",
                 Release.ETCD_VERSION);
-        // Now, because an upgrade replaces the files before the process ends.
+        // Read at the start, because an upgrade replaces the files while the process runs.
         var build = CompletableFuture.supplyAsync(Release::build, Thread::startVirtualThread);
         metrics.gauges(
                 "leme_build_info",

@@ -191,7 +191,7 @@ public final class SelfRepair {
         throw new IOException("no other member of this release " + condition);
     }
 
-    /// Keeps a member that has diverged from giving up its data, unless the damage hides its past.
+    /// Keeps a member that has diverged from giving up its data, unless its lineage is unreadable.
     private Lineage lineage() {
         if (!Files.exists(new StateDirectory(state).current())) {
             return Lineage.NONE;

@@ -14,7 +14,8 @@ import io.leme.store.error.StoreErrorException;
 public final class MemoryLimit {
     public static final long MAX_BYTES = 128L << 20;
 
-    /// What the writes of one entry may return on this member. It decides nothing in the state.
+    /// The bytes that the writes of one entry may return on this member. This limit never affects
+    /// the replicated state.
     public static final long RESULT_BYTES = StoreBudget.ofHeap().resultBytes();
 
     private static final long LOCAL_READ_BYTES =

@@ -52,7 +52,7 @@ final class DeletionPart {
         bytes += MemoryLimit.ofChange(key, version.valueBytes());
     }
 
-    /// A part that has room is the last one.
+    /// Only the last part is not full.
     boolean hasRoom() {
         return bytes < LargeDeletion.PART_BYTES;
     }

@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Used by the apply thread, with one object for each entry.
 public final class KeySpaceWriter {
-    /// Beyond this, the events of the further revisions of an entry are omitted.
+    /// Once the events of an entry exceed this size, those of its later revisions are not kept in
+    /// memory, and watchers read them from the history.
     private static final long MAX_EVENT_BYTES = 2 * Mutation.MAX_MEMORY_BYTES;
 
     private final IndexedBatch rows;

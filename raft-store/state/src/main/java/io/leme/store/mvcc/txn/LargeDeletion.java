@@ -94,7 +94,7 @@ public final class LargeDeletion {
         return Optional.of(deletion);
     }
 
-    /// Whether the keys of a lease go in one revision only in this way.
+    /// Whether the lease's keys need a large deletion to be removed in one revision.
     public static boolean isNeededFor(long lease, Reader rows) {
         return !AttachedKeys.forEachWithinLimit(rows, new KeyReader(rows), lease, (_, _) -> {});
     }

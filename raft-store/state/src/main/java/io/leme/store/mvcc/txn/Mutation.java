@@ -60,7 +60,8 @@ final class Mutation {
     private Predicate<Bytes> needsPrevious = _ -> true;
     private boolean lacksPrevious;
 
-    /// Unlike `heldBytes`, this counts only what this member has in memory now.
+    /// Estimated memory of the changes that this member has not written yet. It may differ between
+    /// members, so it must not decide whether a command is refused.
     private long memoryBytes;
 
     private long eventBytes;
