@@ -88,7 +88,7 @@ export async function listStores(signal: AbortSignal, recent = false): Promise<S
   return (await json<{ items: Store[] }>(path, { signal })).items;
 }
 
-/** Whether the store is a follower that is behind. A gateway tells that to every user. */
+/** Whether the store is a standby that is behind. A gateway tells that to every user. */
 export async function isBehind(signal: AbortSignal): Promise<boolean> {
   if (BARE_STORE) return (await listStores(signal)).some((store) => store.follow?.warning);
   const response = await send("/api", { signal });

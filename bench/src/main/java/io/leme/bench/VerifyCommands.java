@@ -40,7 +40,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                     FaultKind.ONE_SIDED_CUT,
                     FaultKind.LEADER_MOVE);
 
-    /// A follower would need new flags after each of these at its source.
+    /// A standby would need new flags after each of these at its source.
     private static final Set<FaultKind> REPLACEMENTS =
             EnumSet.of(
                     FaultKind.BIT_FLIP_IN_LOG,

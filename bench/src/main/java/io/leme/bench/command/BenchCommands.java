@@ -121,18 +121,18 @@ public final class BenchCommands {
     private static final String FOLLOW =
             """
             Sends puts at a fixed rate to an etcd: alone, with one watcher, and with a
-            follower instead. Reports etcd's CPU time, the follower's time to catch up, and
+            standby instead. Reports etcd's CPU time, the standby's time to catch up, and
             the lag from the acknowledgement of a put to its event.
             $ leme bench follow --etcd ./etcd --round-trip 40ms
             --etcd PROGRAM = etcd  The source, of version 3.5 to 3.7.
             --members N = 1  Members of each cluster.
-            --round-trip DURATION = 0s  Round trip from the watcher or the follower to the source.
+            --round-trip DURATION = 0s  Round trip from the watcher or the standby to the source.
             --rate N = 1000  Puts per second.
             --value-bytes N = 1000  Size of a value.
             --duration DURATION = 60s  Length of each measurement.
             --warm-up DURATION = 30s  Unmeasured load before each measurement.
             --fill-mib N = 0  Write this many MiB of values to the source first.
-            --compaction-interval DURATION = 0s  Compact the source while the follower catches
+            --compaction-interval DURATION = 0s  Compact the source while the standby catches
                 up, first after at most 10 s; 0 is never.
             --delete-keys N = 0  At the end, delete this many keys in one revision.
             """;
@@ -299,7 +299,7 @@ public final class BenchCommands {
             linearizability, watches, leases, locks, snapshots, member hashes and liveness.
             $ leme bench verify --duration 10m --faults kill,partition
             $ leme bench verify --switches 200 --rate 50 --etcd ./etcd
-            * --switches N  Promote a follower N times, with faults and kills of `leme promote`.
+            * --switches N  Promote a standby N times, with faults and kills of `leme promote`.
                 Then --etcd is the first source of each round, --members defaults to 1,3,
                 and --duration to no limit.
             * --etcd PROGRAM  Test this etcd binary instead of Leme.
@@ -434,7 +434,7 @@ public final class BenchCommands {
                     new CommandSpec(
                             "bench archive", "Measure the archive's lag", ARCHIVE + TEMP_DIR),
                     new CommandSpec(
-                            "bench follow", "Measure the lag of a follower", FOLLOW + SERVERS),
+                            "bench follow", "Measure the lag of a standby", FOLLOW + SERVERS),
                     new CommandSpec(
                             "bench gateway", "Measure the Kubernetes API", GATEWAY + SERVERS),
                     new CommandSpec("bench cluster", "Simulate a large cluster", CLUSTER + SERVERS),

@@ -36,8 +36,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
-/// Sends the same puts to a source alone, with one watcher, and with a follower instead. It watches
-/// the follower and compares the hashes itself, so no result depends on the follower's metrics.
+/// Sends the same puts to a source alone, with one watcher, and with a standby instead. It watches
+/// the standby and compares the hashes itself, so no result depends on the standby's metrics.
 public final class FollowRun {
     private static final int KEYS = 10_000;
     private static final int FILL_VALUE_BYTES = 4096;
@@ -60,7 +60,7 @@ public final class FollowRun {
     private boolean failed;
 
     /// @param members of each cluster
-    /// @param compactionInterval while the follower catches up; zero for no compaction
+    /// @param compactionInterval while the standby catches up; zero for no compaction
     /// @param deletedKeys in one revision at the end
     public record Plan(
             ServerProgram source,
@@ -109,7 +109,7 @@ public final class FollowRun {
             measureWatched("one watcher", distant);
         }
         Connections follower = catchUp();
-        measureWatched("follower", follower);
+        measureWatched("standby", follower);
         if (plan.deletedKeys > 0) {
             delete(follower);
         }
@@ -176,7 +176,7 @@ public final class FollowRun {
                 store, 1, _ -> WatchLoad.ofPrefix(watched).setFragment(false).build(), lags);
     }
 
-    /// Starts the follower under puts and compactions.
+    /// Starts the standby under puts and compactions.
     private Connections catchUp() throws IOException, InterruptedException {
         long bytes = maintenance(source).status(StatusRequest.getDefaultInstance()).getDbSize();
         var compactions = new AtomicInteger();
@@ -198,7 +198,7 @@ public final class FollowRun {
                                     start(plan.follower.with(links.flag()), "follower").target(),
                                     1));
             double serving = secondsSince(start);
-            // Hashes can be compared only when the follower has copied the last compaction.
+            // Hashes can be compared only when the standby has copied the last compaction.
             timer.shutdown();
             // A hash blocks the writes of etcd.
             Measurement puts = load.stop();
@@ -222,8 +222,7 @@ public final class FollowRun {
         }
     }
 
-    /// A watcher has to get all events, which it would not from a follower that took a new
-    /// snapshot.
+    /// A watcher has to get all events, which it would not from a standby that took a new snapshot.
     private void delete(Connections follower) throws IOException, InterruptedException {
         var deleted = new KeyGenerator("/deleted/", plan.deletedKeys, Long.BYTES);
         var events = new RevisionLags();
@@ -240,7 +239,7 @@ public final class FollowRun {
             await("the deletion", Polling.FAST, () -> events.isComplete(2L * deleted.count()));
             print(
                     "deletion of %,d keys: acknowledged after %.2f s,"
-                            + " all events at the follower after %.2f s",
+                            + " all events at the standby after %.2f s",
                     count, acknowledged, secondsSince(start));
         }
     }

@@ -1,4 +1,4 @@
-/// `leme bench follow`: measures the lag of a follower, and what it costs its source.
+/// `leme bench follow`: measures the lag of a standby, and what it costs its source.
 @NullMarked
 package io.leme.bench.follow;
 

@@ -40,7 +40,7 @@ class FollowRunTest {
                         "no watcher",
                         "one watcher",
                         "catch-up",
-                        "follower",
+                        "standby",
                         "lag: ",
                         "deletion of 3,000 keys",
                         "the hashes are equal")

@@ -179,7 +179,7 @@ public final class StoreServer implements AutoCloseable {
         return ready.copy();
     }
 
-    /// Completes when a follower has its first complete copy of the source; otherwise at once.
+    /// Completes when a standby has its first complete copy of the source; otherwise at once.
     public CompletableFuture<Void> copied() {
         return copied.copy();
     }
@@ -344,7 +344,7 @@ public final class StoreServer implements AutoCloseable {
             throws IOException {
         Applier state = stored.state;
         RatisNode node = log.node;
-        // Before the services, whose reads and renewals go through a follower.
+        // Before the services, whose reads and renewals go through a standby.
         var following =
                 resources.add(
                         "follower",

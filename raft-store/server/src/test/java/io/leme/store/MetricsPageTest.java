@@ -146,7 +146,7 @@ class MetricsPageTest {
     void theMetricsOfAFollowerAreDocumentedAndItsAlertsNameThem(@TempDir Path home)
             throws Exception {
         Path rules = SourceTree.path("config/release/share/prometheus/leme.rules.yml");
-        // A source of its own, because a follower's reads would be counted in the other tests.
+        // A source of its own, because a standby's reads would be counted in the other tests.
         try (var source = RunningStore.start(home.resolve("source"), "http");
                 var follower =
                         RunningStore.start(

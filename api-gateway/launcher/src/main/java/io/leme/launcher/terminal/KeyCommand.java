@@ -154,7 +154,7 @@ abstract class KeyCommand {
                                 "the server has no keys, or no history of them: " + failure.text())
                         : new TerminalFailure(
                                 "the store has no History service: it is etcd, or an older release",
-                                "Follow it with 'leme store --follow', and query the follower.");
+                                "Follow it with 'leme store --follow', and query the standby.");
             }
             boolean lacksRight = throughGateway && failure.code() == ErrorCode.PERMISSION_DENIED;
             throw new TerminalFailure(
@@ -165,7 +165,7 @@ abstract class KeyCommand {
         }
     }
 
-    /// Warns once for each time that a follower falls behind, because its history and serializable
+    /// Warns once for each time that a standby falls behind, because its history and serializable
     /// reads do not ask the source.
     final void warnIfBehind(LemeClient client) {
         if (throughGateway) {

@@ -56,7 +56,7 @@ final class KeyGetCommand extends KeyCommand {
 
     @Override
     void run(SelectedKeys keys) {
-        // `leme get` reads the newest state that a member has, because a follower may have lost its
+        // `leme get` reads the newest state that a member has, because a standby may have lost its
         // source.
         boolean isKv = !line.declares("--keys");
         Optional<Moment> moment =

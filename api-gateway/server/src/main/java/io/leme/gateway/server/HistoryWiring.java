@@ -36,7 +36,7 @@ record HistoryWiring(
     /// the only resource of a group that kube-apiserver does not have.
     Handler before(Handler routes) {
         Handler all = withResources(routes);
-        // Only a read-only gateway runs on a follower whose reads do not ask the source.
+        // Only a read-only gateway runs on a standby whose reads do not ask the source.
         if (settings.api().activity().writable()) {
             return all;
         }

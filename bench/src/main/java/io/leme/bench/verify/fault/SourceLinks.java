@@ -14,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The links over which a follower reaches the members of its source, and their faults.
+/// The links over which a standby reaches the members of its source, and their faults.
 public final class SourceLinks implements AutoCloseable {
     private static final int MAX_DELAY_MILLIS = 200;
     private static final Duration SHORTEST_FAULT = Duration.ofSeconds(1);

@@ -18,7 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
-/// A source and its follower, which forwards writes. They keep these names after a promotion, until
+/// A source and its standby, which forwards writes. They keep these names after a promotion, until
 /// [#reverse]. One thread changes the pair, and any may read it.
 final class ClusterPair implements AutoCloseable {
     private static final Duration STATUS_DEADLINE = Duration.ofMillis(200);
@@ -56,7 +56,7 @@ final class ClusterPair implements AutoCloseable {
         serving = follower;
     }
 
-    /// Starts the source `a` and the follower `b`, and returns when both serve.
+    /// Starts the source `a` and the standby `b`, and returns when both serve.
     static ClusterPair start(
             FaultyClusterSettings source, FaultyClusterSettings follower, Path directory)
             throws IOException, InterruptedException {

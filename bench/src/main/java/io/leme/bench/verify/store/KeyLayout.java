@@ -18,7 +18,7 @@ final class KeyLayout {
     /// Written by the holder of the lock.
     static final String GUARDED = "guarded";
 
-    /// Written at the source while the other clients use its follower, or in a namespace after they
+    /// Written at the source while the other clients use its standby, or in a namespace after they
     /// have stopped.
     static final String DIRECT = "direct";
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// A watch at a member of the follower, which has to outlast the promotion. [WatchCheck] verifies
+/// A watch at a member of the standby, which has to outlast the promotion. [WatchCheck] verifies
 /// its events. They are few and small, so they are read only afterwards.
 final class LastingWatch implements AutoCloseable {
     private static final String STEPPED_ASIDE = "there is no connection available";

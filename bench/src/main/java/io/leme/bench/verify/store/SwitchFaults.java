@@ -31,7 +31,7 @@ final class SwitchFaults {
                     Stage.RESULT);
     private static final int MAX_SHORT_MILLIS = 500;
 
-    /// Outlasts the time after which a follower aborts its promotion.
+    /// Outlasts the time after which a standby aborts its promotion.
     private static final int LONG_MILLIS = 11_000;
 
     private static final int FAULTS_FOR_ONE_LONG = 30;

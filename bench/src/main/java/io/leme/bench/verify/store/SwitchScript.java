@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/// One switch, as an operator makes it: moves the clients to the follower, and runs `leme promote`
+/// One switch, as an operator makes it: moves the clients to the standby, and runs `leme promote`
 /// until it is promoted. After a violation no wait blocks, so that the round ends.
 final class SwitchScript {
 
@@ -60,7 +60,7 @@ final class SwitchScript {
 
     void run() throws IOException, InterruptedException {
         await(
-                "the follower does not follow",
+                "the standby does not follow",
                 () -> hasSettled() && status.getPhase() == Phase.FOLLOWING);
         pair.moveClientsToFollower();
         recover();
@@ -106,7 +106,7 @@ final class SwitchScript {
                 : last.hasPrinted(promoted ? "not promoted" : "too late")) {
             report(
                     Guarantee.PROMOTION,
-                    "the follower is %s after:%n%s".formatted(status.getPhase(), last.output()));
+                    "the standby is %s after:%n%s".formatted(status.getPhase(), last.output()));
         } else if (!promoted && commands >= MAX_COMMANDS) {
             report(Guarantee.LIVENESS, "leme promote keeps failing:\n" + last.output());
         }
@@ -151,11 +151,11 @@ final class SwitchScript {
     private void recover() throws IOException, InterruptedException {
         await("a fault does not end", () -> !faults.isActive());
         long from = System.nanoTime();
-        await("the follower does not serve", () -> hasSettled() && recording.servedSince(from));
+        await("the standby does not serve", () -> hasSettled() && recording.servedSince(from));
         recording.addRecovery(System.nanoTime() - from);
     }
 
-    /// Whether each member of the follower serves reads, and no promotion is under way.
+    /// Whether each member of the standby serves reads, and no promotion is under way.
     private boolean hasSettled() {
         if (settings.kinds().contains(FaultKind.FULL_DISK)) {
             Stream.of(pair.source(), pair.follower())
@@ -180,7 +180,7 @@ final class SwitchScript {
     }
 
     /// Writes to each member of the former source, which may pass the revision of the promotion
-    /// only as a follower.
+    /// only as a standby.
     void checkFence() throws IOException, InterruptedException {
         for (FaultyMember member : pair.source().members()) {
             var caller = new RoamingCaller(() -> List.of(member.endpoint()), recording, random);
@@ -251,7 +251,7 @@ final class SwitchScript {
         if (!recording.hasViolations() && !Polling.until(settings.bound(), interval, over)) {
             report(
                     Guarantee.LIVENESS,
-                    "%s within %d s; the follower reports {%s}"
+                    "%s within %d s; the standby reports {%s}"
                             .formatted(
                                     failure, settings.bound().toSeconds(), MessageText.of(status)));
         }

@@ -96,7 +96,7 @@ final class Traffic implements AutoCloseable {
     }
 
     /// Begins with a read, so that [Recording#servedSince] does not take it for service by the
-    /// follower.
+    /// standby.
     static TxnRequest directWrite(Recording recording) {
         ByteString key = KeyLayout.bytes(KeyLayout.DIRECT);
         var txn = TxnRequest.newBuilder();

@@ -16,7 +16,7 @@ public interface History {
         return Await.answer(locateAsync(locator));
     }
 
-    /// Like [#locate], with the times at which this cluster has stored the revisions. A follower
+    /// Like [#locate], with the times at which this cluster has stored the revisions. A standby
     /// knows these also of revisions that it has copied late.
     default Location locateByArrival(Locator locator) {
         return locate(locator);

@@ -77,7 +77,7 @@ public record Author(Bytes encoded) {
         return of(storeUser, "", "", "", "", "");
     }
 
-    /// Marks revisions that a follower has received up to `delayMillis` after they were written.
+    /// Marks revisions that a standby has received up to `delayMillis` after they were written.
     public static Author late(long delayMillis) {
         return of(LATE, "", "", "", Long.toString(delayMillis), "");
     }

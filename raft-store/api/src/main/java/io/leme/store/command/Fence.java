@@ -1,7 +1,7 @@
 package io.leme.store.command;
 
-/// The CORRUPT alarm with which a follower stops the writes of its source. Its member id is a
-/// constant (16 bits), a random number of the follower (28) and the number of the attempt (20). So
+/// The CORRUPT alarm with which a standby stops the writes of its source. Its member id is a
+/// constant (16 bits), a random number of the standby (28) and the number of the attempt (20). So
 /// a late request to remove the fence of an aborted attempt can't remove that of another one.
 public record Fence(long id) {
     private static final long MARK = 0xfe9c;
@@ -35,7 +35,7 @@ public record Fence(long id) {
         return isFence(alarm) && (alarm.member() ^ id) > ATTEMPT_MASK;
     }
 
-    /// Whether `alarm` is this fence, or that of an earlier attempt of the same follower.
+    /// Whether `alarm` is this fence, or that of an earlier attempt of the same standby.
     public boolean covers(Alarm alarm) {
         return isFence(alarm) && alarm.member() >= (id & ~ATTEMPT_MASK) && alarm.member() <= id;
     }

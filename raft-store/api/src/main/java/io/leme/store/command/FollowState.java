@@ -28,7 +28,7 @@ public record FollowState(
         PROMOTED
     }
 
-    /// @param clusterId 0 while no member of the source continues the history of the follower
+    /// @param clusterId 0 while no member of the source continues the history of the standby
     /// @param promotions that the data had been through at the source
     /// @param bumpRevision of the empty row that `etcdutl snapshot restore --bump-revision` leaves,
     ///   which counts in the source's hashes; 0 if there is none
@@ -116,7 +116,7 @@ public record FollowState(
                 Phase.PROMOTED, source, session, generation + 1, fence, bumpedRevision, remark);
     }
 
-    /// Turns a fenced cluster into a follower of its successor, and removes the fence. Refused
+    /// Turns a fenced cluster into a standby of its successor, and removes the fence. Refused
     /// unless the cluster is fenced at `lastRevision`.
     public FollowState demoted(long lastRevision) {
         return in(Phase.FOLLOWING, lastRevision, "");

@@ -2,7 +2,7 @@ package io.leme.store.command;
 
 import java.util.List;
 
-/// What a follower has learnt about its source, from format 6 on.
+/// What a standby has learnt about its source, from format 6 on.
 ///
 /// @param sighting of the source when it was known to have the history of the copy
 /// @param otherHistory whether a cluster with its id has shown another history since
@@ -22,7 +22,7 @@ public record SourceNotes(
         }
     }
 
-    /// What was seen of another follower's fence.
+    /// What was seen of another standby's fence.
     public enum Rival {
         NONE,
         FENCING,

@@ -118,7 +118,8 @@ public enum StoreError {
     STEPPED_ASIDE(UNAVAILABLE, NOT_NOW, "", "there is no connection available"),
     CORRUPT(DATA_LOSS, BROKEN, "corrupt cluster"),
 
-    /// This and the next three are not in etcd, which can't follow another cluster.
+    /// This and the following are not in etcd, which can't be a standby. Their texts keep the word
+    /// "follower", because other releases recognize an error by its text.
     FOLLOWER(
             FAILED_PRECONDITION,
             BAD_REQUEST,

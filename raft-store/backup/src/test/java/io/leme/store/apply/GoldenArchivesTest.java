@@ -55,7 +55,7 @@ final class GoldenArchivesTest {
         }
     }
 
-    /// Of a follower that has taken over from etcd 3.7, which has printed the ids and the hash.
+    /// Of a standby that has taken over from etcd 3.7, which has printed the ids and the hash.
     @Test
     void anArchiveOfFormatFiveHasItsPromotion() throws IOException {
         try (var state = open(5);
@@ -71,7 +71,7 @@ final class GoldenArchivesTest {
         }
     }
 
-    /// Of a follower of etcd 3.7, which has printed the id.
+    /// Of a standby of etcd 3.7, which has printed the id.
     @Test
     void anArchiveOfFormatSixHasItsNotes() throws IOException {
         try (var state = open(6)) {

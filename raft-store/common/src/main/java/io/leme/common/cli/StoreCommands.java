@@ -317,7 +317,7 @@ public final class StoreCommands {
     public static final CommandSpec PROMOTE =
             new CommandSpec(
                     "promote",
-                    "Make a follower take over from its source",
+                    "Make a standby take over from its source",
                     """
                     Holds writes, fences the source, and continues at the same revision. Shows
                     the plan and asks for confirmation. It is safe to interrupt and to repeat.

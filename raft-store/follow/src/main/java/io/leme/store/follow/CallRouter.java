@@ -25,7 +25,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Passes calls on to the source as long as the cluster is a follower. A read or a renewal first
+/// Passes calls on to the source as long as the cluster is a standby. A read or a renewal first
 /// reads the cluster's state linearizably, because a fenced source still answers those.
 ///
 /// Its blocking methods run on virtual threads ([#submit]). They return nothing if the cluster was
@@ -202,7 +202,7 @@ final class CallRouter implements AutoCloseable {
         return null;
     }
 
-    /// With an alarm the follower copies nothing, so a write would never be answered.
+    /// With an alarm the standby copies nothing, so a write would never be answered.
     private void requireWritable() {
         if (replica.settings.mode() != FollowSettings.Mode.FORWARDING) {
             throw new StoreErrorException(StoreError.FOLLOWER);

@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Finds what a caller may do at the source right now, before the follower acts there with its own
+/// Finds what a caller may do at the source right now, before the standby acts there with its own
 /// credentials. Its methods block and throw like those of [CallRouter].
 final class CallerRights {
     /// The longest time for which a source is assumed to still have no users.
@@ -75,7 +75,7 @@ final class CallerRights {
         return CallerCredentials.caller(callers);
     }
 
-    /// The follower has the certificate of the source's single writer, so it has to admit the same
+    /// The standby has the certificate of the source's single writer, so it has to admit the same
     /// one.
     void requireSameWriter(SourceMember source) {
         if (replica.settings.certificate().isEmpty() || source.equals(writerChecked)) {
@@ -100,7 +100,7 @@ final class CallerRights {
     }
 
     /// Asking costs etcd a log entry, so a source without users is asked only once a second, and
-    /// not at all by a follower without credentials, which it would refuse by itself.
+    /// not at all by a standby without credentials, which it would refuse by itself.
     private boolean mayHaveUsers() {
         return replica.parts.state().auth().hasUsers()
                 || !isCopied(latest.status)
@@ -132,7 +132,7 @@ final class CallerRights {
                 rights.map(found -> keptPasswords(found, source)).orElse(_ -> false));
     }
 
-    /// The follower's own password is valid as long as the source takes it.
+    /// The standby's own password is valid as long as the source takes it.
     private Predicate<String> keptPasswords(SourceRights rights, SourceMember source) {
         if (rights.keepsPasswords()) {
             return rights.current().users()::containsKey;

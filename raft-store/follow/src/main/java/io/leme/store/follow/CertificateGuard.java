@@ -30,7 +30,7 @@ import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lends the follower's certificate only to callers whose own the source would take. The source is
+/// Lends the standby's certificate only to callers whose own the source would take. The source is
 /// known to trust the CA of that certificate. If `--follow-cacert` has that CA, it is taken for the
 /// source's list, and its other CAs count too. Thread-safe.
 final class CertificateGuard {
@@ -40,9 +40,9 @@ final class CertificateGuard {
     private static final Status REFUSAL =
             Status.PERMISSION_DENIED.withDescription(
                     StoreError.PERMISSION_DENIED_ERROR.text()
-                            + ": this follower has a certificate for its source, so the"
+                            + ": this standby has a certificate for its source, so the"
                             + " call needs one"
-                            + " of the same CA. Give the follower https client URLs and that"
+                            + " of the same CA. Give the standby https client URLs and that"
                             + " CA as --trusted-ca-file; if the source is lost, start it"
                             + " without --follow-cert and --follow-key");
 

@@ -27,7 +27,7 @@ final class EventBatcher {
     private long revision;
     private long nextSub;
 
-    /// Drops the events before this revision and sub revision, which the follower has already.
+    /// Drops the events before this revision and sub revision, which the standby has already.
     EventBatcher(long firstRevision, long firstSub, Consumer<FollowChange.Events> log) {
         this.firstRevision = firstRevision;
         this.firstSub = firstSub;

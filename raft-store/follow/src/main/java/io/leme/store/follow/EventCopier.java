@@ -83,7 +83,7 @@ final class EventCopier {
         users.reset();
     }
 
-    /// Returns when this member no longer leads a follower, or needs a new watch.
+    /// Returns when this member no longer leads a standby, or needs a new watch.
     void run() throws IOException {
         LOG.info("following {} from revision {}", source.endpoint(), replica.revision());
         loop.following();

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /// operator may have gone back to the source on purpose. Thread-safe.
 final class FenceGuard implements Runnable {
     static final String MAY_BE_FENCED =
-            "the source may stay fenced, and refuse all writes, until the follower reaches it"
+            "the source may stay fenced, and refuse all writes, until the standby reaches it"
                     + " again or 'etcdctl alarm disarm' is run there";
 
     private static final Logger LOG = LoggerFactory.getLogger(FenceGuard.class);

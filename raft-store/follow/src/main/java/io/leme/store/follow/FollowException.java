@@ -4,13 +4,13 @@ import io.grpc.StatusRuntimeException;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.MemberConnection;
 
-/// Says why a follower can't go on, in words for an operator.
+/// Says why a standby can't go on, in words for an operator.
 sealed class FollowException extends RuntimeException {
     FollowException(String message) {
         super(message, null, false, false);
     }
 
-    /// The source does not continue the history of the follower.
+    /// The source does not continue the history of the standby.
     static sealed class Diverged extends FollowException {
         Diverged(String message) {
             super(message);

@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The leader's connection to one member of the source. It checks that the source continues the
-/// follower's history, and takes a snapshot if one is needed and allowed. Any failure ends it, and
+/// standby's history, and takes a snapshot if one is needed and allowed. Any failure ends it, and
 /// the next session starts from the replicated state.
 final class FollowSession {
     private static final Logger LOG = LoggerFactory.getLogger(FollowSession.class);

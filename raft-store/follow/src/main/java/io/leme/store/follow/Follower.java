@@ -113,7 +113,7 @@ public final class Follower implements AutoCloseable {
         }
     }
 
-    /// Called by the apply thread after each entry of a follower.
+    /// Called by the apply thread after each entry of a standby.
     public void applied() {
         replica.refresh();
         if (hasData()) {
@@ -241,7 +241,7 @@ public final class Follower implements AutoCloseable {
                                                         : CompletableFuture.completedFuture(null)));
     }
 
-    /// For health checks: a follower is ready with a complete copy, also without its source.
+    /// For health checks: a standby is ready with a complete copy, also without its source.
     public ReadIndex healthReadIndex() {
         return new Barrier(
                 parts.readIndex(),
@@ -276,7 +276,7 @@ public final class Follower implements AutoCloseable {
                         : own.renew(lease);
     }
 
-    /// For automatic compactions, which on a follower wait until the source has made them too.
+    /// For automatic compactions, which on a standby wait until the source has made them too.
     public CompletableFuture<Result> proposeCompaction(Command command) {
         if (replica.state().isFollower() && command instanceof Compact(long revision)) {
             loop.limitCompaction(revision);
@@ -368,7 +368,7 @@ public final class Follower implements AutoCloseable {
         threads.shutdownNow();
         router.close();
         if (!threads.awaitTermination(1, TimeUnit.SECONDS)) {
-            LOG.debug("closing while a thread of the follower still runs");
+            LOG.debug("closing while a thread of the standby still runs");
         }
     }
 }

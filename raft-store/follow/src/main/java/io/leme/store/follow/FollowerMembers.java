@@ -14,7 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// The questions that the members of a follower ask each other. Only members with `--follow`
+/// The questions that the members of a standby ask each other. Only members with `--follow`
 /// answer.
 final class FollowerMembers {
     private static final Duration QUICK = Duration.ofSeconds(1);
@@ -52,7 +52,7 @@ final class FollowerMembers {
         serve(Question.FORMAT, () -> CompletableFuture.completedFuture(Integer.toString(format)));
     }
 
-    /// Has to be called before the follower starts.
+    /// Has to be called before the standby starts.
     void serve(Question question, Supplier<CompletableFuture<String>> answer) {
         own.put(question, answer);
         replica.parts

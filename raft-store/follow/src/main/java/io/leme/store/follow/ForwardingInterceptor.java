@@ -57,8 +57,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Diverts the calls that a follower can't serve itself to the [CallRouter]. The source sees the
-/// follower's credentials, so the caller's permissions are checked here, by the rules of the state
+/// Diverts the calls that a standby can't serve itself to the [CallRouter]. The source sees the
+/// standby's credentials, so the caller's permissions are checked here, by the rules of the state
 /// machine.
 final class ForwardingInterceptor implements ServerInterceptor {
     private static final Set<String> FORWARDED =

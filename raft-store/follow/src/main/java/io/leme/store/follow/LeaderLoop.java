@@ -111,7 +111,7 @@ final class LeaderLoop implements Runnable {
             if (replica.changes.until(this::hasWork, IDLE_CHECK)) {
                 runSession(endpoints.get(current));
             } else {
-                endAcceptance("this member no longer leads a follower");
+                endAcceptance("this member no longer leads a standby");
             }
         }
     }
@@ -164,7 +164,7 @@ final class LeaderLoop implements Runnable {
             // Nothing tells a new leader how old the attempt is.
             replica.update(it ->
                     it.phase() == Phase.PROMOTING
-                            ? it.aborted("the follower has restarted or changed its leader")
+                            ? it.aborted("the standby has restarted or changed its leader")
                             : it);
             endAcceptance("the leader has changed");
             failures.clear();
@@ -190,7 +190,7 @@ final class LeaderLoop implements Runnable {
                     && replica.parts.state().alarms().stream()
                             .anyMatch(alarm -> alarm.kind() == Alarm.Kind.NO_SPACE)
                     && new SourceIdentity(replica).mayBeSource(source)) {
-                // Nothing else can free space on a follower.
+                // Nothing else can free space on a standby.
                 new MetadataPoller(replica, source, state.session()).compact(compactionLimit);
             }
             requireNoAlarm();
@@ -305,7 +305,7 @@ final class LeaderLoop implements Runnable {
         for (Alarm alarm : replica.parts.state().alarms()) {
             if (!Fence.isFence(alarm)) {
                 throw new FollowException(
-                        "the follower has a %s alarm, and goes on when that is disarmed"
+                        "the standby has a %s alarm, and goes on when that is disarmed"
                                 .formatted(alarm.kind().etcdName()));
             }
         }

@@ -224,7 +224,7 @@ final class MetadataPoller {
     /// Never compacts further than the source, because the hashes could then not be compared. etcd
     /// tells its compact revision only with a hash, so it is found by bisection.
     ///
-    /// @param limit the latest revision at which the follower's own retention allows a compaction
+    /// @param limit the latest revision at which the standby's own retention allows a compaction
     void compact(long limit) {
         long high = Math.min(limit, replica.revision());
         if (high <= sourceCompacted || !source.isCompacted(sourceCompacted)) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Remembers that the source has refused the follower's credentials. Its users have changed then,
+/// Remembers that the source has refused the standby's credentials. Its users have changed then,
 /// and the copied ones may hold a leaked password. A file keeps that over a restart, after which
 /// the source may be unreachable. Thread-safe.
 final class OutdatedUsers {
@@ -43,7 +43,7 @@ final class OutdatedUsers {
     /// Why a caller with a password that may have leaked can't overrule a running source.
     FollowException refusal() {
         return new FollowException(
-                "the users of this follower are outdated, so none of them may allow two"
+                "the users of this standby are outdated, so none of them may allow two"
                         + " writers; stop the source, or delete "
                         + marker
                         + " and restart this member without access to it");
@@ -63,7 +63,7 @@ final class OutdatedUsers {
             refusing.add(endpoint);
             last = null;
             if (!outdated && 2 * refusing.size() > replica.settings.endpoints().size()) {
-                LOG.error("the source refuses the follower's credentials, so no keys are served");
+                LOG.error("the source refuses the standby's credentials, so no keys are served");
                 set(true);
             }
         }

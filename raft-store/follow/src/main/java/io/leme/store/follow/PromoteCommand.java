@@ -60,7 +60,7 @@ public final class PromoteCommand implements AutoCloseable {
         out.println(
                 forced
                         ? "Checking that the source is down."
-                        : "Comparing the follower with its source.");
+                        : "Comparing the standby with its source.");
         FollowStatus plan = call(request.setAction(Action.PLAN), "");
         if (plan.getPhase() == Phase.PROMOTED) {
             out.printf(
@@ -85,7 +85,7 @@ public final class PromoteCommand implements AutoCloseable {
         if (result.getPhase() != Phase.PROMOTED) {
             String reason =
                     result.getOutcome().isEmpty()
-                            ? "the follower has changed since the plan"
+                            ? "the standby has changed since the plan"
                             : result.getOutcome();
             throw new IOException(
                     "not promoted: "
@@ -93,7 +93,7 @@ public final class PromoteCommand implements AutoCloseable {
                             + "\n"
                             + (result.getSourceMayBeFenced()
                                     ? "Warning: " + FenceGuard.MAY_BE_FENCED + "."
-                                    : "This follower has no fence at the source."));
+                                    : "This standby has no fence at the source."));
         }
         out.printf(
                 "Promoted at revision %d: %s.%n",
@@ -108,7 +108,7 @@ public final class PromoteCommand implements AutoCloseable {
     private void show(FollowStatus plan, long revisionBump) {
         out.printf("Source:   %s%n", String.join(",", plan.getSourceEndpointsList()));
         out.printf(
-                "Follower: %s, at revision %d%n",
+                "Standby:  %s, at revision %d%n",
                 connection.member().endpoint(), plan.getHeader().getRevision());
         if (revisionBump > 0) {
             out.println("Plan:");
@@ -124,7 +124,7 @@ public final class PromoteCommand implements AutoCloseable {
                     """
                     The keys are equal.
                     Plan:
-                      1. Hold the writes that arrive at the follower.
+                      1. Hold the writes that arrive at the standby.
                       2. Fence the source with a CORRUPT alarm, which stops its writes.
                       3. Copy the last revisions, leases and users.
                       4. Take writes at the same revision. Watches and leases continue.
@@ -168,7 +168,7 @@ public final class PromoteCommand implements AutoCloseable {
                     "too late: this cluster was promoted at revision "
                             + result.getPromotedRevision());
         }
-        out.println("No promotion is under way, and this follower has no fence at the source.");
+        out.println("No promotion is under way, and this standby has no fence at the source.");
     }
 
     /// @param advice for a failure that leaves the outcome unknown
@@ -190,7 +190,7 @@ public final class PromoteCommand implements AutoCloseable {
         } catch (StatusRuntimeException failure) {
             if (SourceMember.is(failure, StoreError.SOURCE_UNAVAILABLE)) {
                 throw new IOException(
-                        "the follower cannot reach its source or is far behind it; if the source is"
+                        "the standby cannot reach its source or is far behind it; if the source is"
                                 + " lost, use --force",
                         failure);
             }
@@ -203,7 +203,7 @@ public final class PromoteCommand implements AutoCloseable {
         }
         throw new IOException(
                 connection.member().endpoint()
-                        + " is not a follower; --endpoints names the cluster that takes over");
+                        + " is not a standby; --endpoints names the cluster that takes over");
     }
 
     @Override

@@ -45,7 +45,7 @@ record Promotion(
             throw new FollowException("the store of 'leme up --follow' can't be promoted");
         }
         if (state.phase() == Phase.NONE || state.phase() == Phase.IMPORTING) {
-            throw new FollowException("the follower has no complete copy of its source yet");
+            throw new FollowException("the standby has no complete copy of its source yet");
         }
         if (state.phase() == Phase.PROMOTED && replica.isFenced()) {
             throw new FollowException(
@@ -86,12 +86,12 @@ record Promotion(
                 && replica.parts.state().auth().enabled()) {
             warnings.add(
                     "while it is fenced, etcd 3.5 lets any client change users and turn off"
-                            + " authentication, until it restarts. Let only the follower reach it,"
+                            + " authentication, until it restarts. Let only the standby reach it,"
                             + " and stop it right after the promotion");
         }
         if (SourceCheck.isFollower(source.followStatus())) {
             throw new FollowException(
-                    "the source is a follower itself, and has to be promoted first");
+                    "the source is a standby itself, and has to be promoted first");
         }
         Switchover.requireNoOtherAlarm(source.alarms(), state.fence().next());
         // A connection of its own, because the monitor gives up one on which a hash blocks reads.
@@ -105,7 +105,7 @@ record Promotion(
     private List<String> rivalWarnings() {
         List<String> warnings = new ArrayList<>();
         if (replica.notes().rival() == SourceNotes.Rival.GONE) {
-            warnings.add("another follower once fenced the source; check that it takes no writes");
+            warnings.add("another standby once fenced the source; check that it takes no writes");
         }
         return warnings;
     }
@@ -209,7 +209,7 @@ record Promotion(
                     seen == 0 || replica.state().hasDiverged()
                             ? "this member does not know the last revision of the source, so it"
                                     + " may be any number of revisions behind"
-                            : ("the follower is at least %d revisions behind, and may lack the"
+                            : ("the standby is at least %d revisions behind, and may lack the"
                                             + " writes of the last %.0f s")
                                     .formatted(
                                             Math.max(0, seen - view.revision()),
@@ -219,7 +219,7 @@ record Promotion(
             warnings.add("the next revision has arrived only in part, and that part is kept");
         }
         if (!replica.parts.state().alarms().isEmpty()) {
-            warnings.add("the follower has an alarm, and refuses writes until that is disarmed");
+            warnings.add("the standby has an alarm, and refuses writes until that is disarmed");
         }
         return warnings;
     }

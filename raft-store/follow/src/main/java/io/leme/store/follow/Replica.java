@@ -32,7 +32,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/// The follower's own cluster, for threads that may block. Thread-safe.
+/// The standby's own cluster, for threads that may block. Thread-safe.
 final class Replica {
     /// etcd's default request timeout.
     static final Duration TIMEOUT = Duration.ofSeconds(7);
@@ -60,7 +60,7 @@ final class Replica {
 
     private volatile long attemptNanos;
 
-    /// What views of this member show. The revision is kept current only while it is a follower.
+    /// What views of this member show. The revision is kept current only while it is a standby.
     record Applied(FollowState state, long revision) {}
 
     Replica(FollowerParts parts, FollowSettings settings) {
@@ -115,7 +115,7 @@ final class Replica {
         arrival(since, revision).until(() -> revision() >= revision || hasEnded(since), timeout);
         Applied now = applied;
         if (now.revision < revision && !now.state.isFollower()) {
-            // The former source may have become a follower, and passed a call back to this cluster.
+            // The former source may have become a standby, and passed a call back to this cluster.
             now = new Applied(current(), parts.state().revision());
         }
         return now.revision >= revision && now.state.generation() == since.generation();

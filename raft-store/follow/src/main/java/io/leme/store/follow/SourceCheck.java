@@ -43,7 +43,7 @@ public final class SourceCheck {
     private SourceCheck() {}
 
     /// Runs before the data directory is touched. Only the first start needs the source, because a
-    /// follower has to start without it to be promoted.
+    /// standby has to start without it to be promoted.
     ///
     /// @throws InvalidSettingsException if the member must not start
     public static void beforeStart(StoreSettings store, FollowSettings follow, Ticker ticker) {
@@ -165,7 +165,7 @@ public final class SourceCheck {
         return status;
     }
 
-    /// Before 3.5.5, log entries that change nothing, such as those of a follower's polls, can keep
+    /// Before 3.5.5, log entries that change nothing, such as those of a standby's polls, can keep
     /// etcd from starting after a crash.
     static boolean isSupported(String version) {
         return version.matches("3\\.[5-7]\\..*") && !version.matches("3\\.5\\.[0-4](\\D.*)?");
@@ -189,7 +189,7 @@ public final class SourceCheck {
                 && status.getPhase() != FollowStatus.Phase.PROMOTED;
     }
 
-    /// A cluster that never was a follower has to be empty, unless its successor has fenced it.
+    /// A cluster that never was a standby has to be empty, unless its successor has fenced it.
     static void requireNoOwnData(Replica replica) {
         Applier state = replica.parts.state();
         try (ReadView view = state.open();
@@ -206,7 +206,7 @@ public final class SourceCheck {
 
     private static FollowException otherData(Path directory) {
         return new FollowException(
-                directory + " holds other data; a follower needs another data directory");
+                directory + " holds other data; a standby needs another data directory");
     }
 
     static FollowException otherSource(FollowState state) {

@@ -27,7 +27,7 @@ record SourceClients(Replica replica) {
                                 .map(URI::create)
                                 .toList();
         List<String> warnings = new ArrayList<>();
-        // Without the follower's own watch.
+        // Without the standby's own watch.
         long streams = -1;
         for (URI url : urls) {
             try {

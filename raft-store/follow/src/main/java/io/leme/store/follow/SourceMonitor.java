@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 /// Keeps each member connected to a member of the source that responds, and measures the lag once a
 /// second. It also removes the fences of aborted promotions, which may arrive at the source late.
 final class SourceMonitor implements Runnable {
-    static final String FENCED_BY_OTHER = "another follower has fenced the source";
+    static final String FENCED_BY_OTHER = "another standby has fenced the source";
 
     private static final Logger LOG = LoggerFactory.getLogger(SourceMonitor.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);

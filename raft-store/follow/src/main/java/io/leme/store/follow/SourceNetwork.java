@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 
-/// All ways in which a follower reaches its source.
+/// All ways in which a standby reaches its source.
 public interface SourceNetwork {
     static SourceNetwork of(FollowSettings settings) {
         return new SocketSourceNetwork(settings);
@@ -30,7 +30,7 @@ public interface SourceNetwork {
         /// Its calls have the token of the last [#logIn].
         Channel channel();
 
-        /// Gets a new token, if the follower has a password.
+        /// Gets a new token, if the standby has a password.
         void logIn();
 
         @Override

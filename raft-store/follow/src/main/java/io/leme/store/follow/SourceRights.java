@@ -24,7 +24,7 @@ import java.util.TreeSet;
 /// The users and roles of the source as its Auth service tells them, which is without passwords but
 /// far quicker than a snapshot.
 ///
-/// @param copied the follower's own, of an earlier auth revision
+/// @param copied the standby's own, of an earlier auth revision
 /// @param current has the password hashes of `copied`, and none for a new user
 record SourceRights(AuthState copied, AuthState current) {
     /// Each one costs etcd a log entry.

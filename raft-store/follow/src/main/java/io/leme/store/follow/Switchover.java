@@ -45,7 +45,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
         var users = CompletableFuture.supplyAsync(source::authStatus, threads);
         var status = CompletableFuture.supplyAsync(source::followStatus, threads);
         var size = CompletableFuture.supplyAsync(source::status, threads);
-        // Of two followers that take over at once, at least one sees the other's fence.
+        // Of two standbys that take over at once, at least one sees the other's fence.
         List<Alarm> alarms = source.alarms();
         if (alarms.stream().anyMatch(attempt.fence()::isOfOtherFollower)) {
             replica.note(notes -> notes.withRival(SourceNotes.Rival.FENCING));

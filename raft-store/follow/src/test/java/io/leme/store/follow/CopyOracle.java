@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /// Checks after each log entry that a standby has lost nothing. It finds the standby's keys among
-/// all revisions that any cluster has had, and asks the follower for no opinion.
+/// all revisions that any cluster has had, and asks the standby for no opinion.
 final class CopyOracle {
     /// The first cluster has it from its start, and nobody revokes it.
     static final long LASTING_LEASE = 1;

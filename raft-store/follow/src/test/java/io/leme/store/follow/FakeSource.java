@@ -108,7 +108,7 @@ final class FakeSource {
     FakeSource(Plot plot, int size) {
         this.plot = plot;
         this.version = plot.pick(List.of("3.5.21", "3.6.4", "3.7.0"));
-        // The follower compares the keys of larger sources less often, and in other ways.
+        // The standby compares the keys of larger sources less often, and in other ways.
         this.sizeBytes = plot.pick(List.of(1L, 1L, 1L, 20L, 100L, 500L)) << 20;
         IntStream.rangeClosed(1, size).mapToObj(Machine::new).forEach(machines::add);
         revisions.add(new FakeRevision(null, 1));

@@ -107,7 +107,7 @@ final class FollowSimulationTest {
         return plot;
     }
 
-    /// Puts the followers' logs into the story.
+    /// Puts the standbys' logs into the story.
     private static final class StoryAppender extends AppenderBase<ILoggingEvent> {
         private final Plot plot;
 
@@ -123,7 +123,7 @@ final class FollowSimulationTest {
                 plot.tell(host.name + " " + event.getLevel() + " " + message);
                 if (event.getLevel().equals(Level.ERROR) && event.getThrowableProxy() != null) {
                     plot.tell(ThrowableProxyUtil.asString(event.getThrowableProxy()));
-                    plot.require(false, "a thread of the follower has failed");
+                    plot.require(false, "a thread of the standby has failed");
                 }
                 plot.require(!message.contains("java.lang."), "an unexpected exception is logged");
             }

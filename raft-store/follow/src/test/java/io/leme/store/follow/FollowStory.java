@@ -17,7 +17,7 @@ import java.util.stream.LongStream;
 /// The bad day of one seed: a source and its standbys go through a few episodes, are left alone for
 /// a while, and have to follow again when the source is repaired.
 final class FollowStory implements AutoCloseable {
-    /// Above the longest pause between two attempts of a follower.
+    /// Above the longest pause between two attempts of a standby.
     private static final int RECOVERY_SECONDS = 20 * 60;
 
     private static final List<Kind> LOSSES =

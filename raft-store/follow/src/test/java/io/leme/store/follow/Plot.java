@@ -82,7 +82,7 @@ final class Plot {
         }
     }
 
-    /// Ends the story from a task of its own, because the follower would catch an exception.
+    /// Ends the story from a task of its own, because the standby would catch an exception.
     void end() {
         if (!over) {
             over = true;

@@ -52,8 +52,8 @@ record SimulatedOperator(Plot plot, FakeSource etcd, StandbyOracle oracle) {
                                     || !oracle.knowsRival()
                                     || plan.getWarningsList()
                                             .toString()
-                                            .contains("another follower"),
-                            "a forced plan is silent about another follower's fence");
+                                            .contains("another standby"),
+                            "a forced plan is silent about another standby's fence");
                     long startMillis = plot.millis();
                     boolean follows = oracle.standby.phase() != FollowState.Phase.PROMOTED;
                     send(

@@ -19,7 +19,7 @@ enum Situation {
     FENCE_REPORTED,
     SECOND_WRITER_REPORTED;
 
-    /// What the rules excuse, because the fault is hidden from the follower. These are counted too.
+    /// What the rules excuse, because the fault is hidden from the standby. These are counted too.
     enum Undecidable {
         /// The source has lost revisions, and has overwritten and compacted each trace of that.
         LOSS_WITHOUT_TRACE,
@@ -30,7 +30,7 @@ enum Situation {
         /// Another cluster appears behind a grpc-proxy that was allowed by a flag. The story ends
         /// there.
         REPLACED_BEHIND_PROXY,
-        /// The fence was disarmed after the follower had checked it. It has to report that later.
+        /// The fence was disarmed after the standby had checked it. It has to report that later.
         DISARMED_DURING_PROMOTION,
         /// A forced promotion beside a source that no known URL led to.
         FORCED_BESIDE_HIDDEN_SOURCE

@@ -79,7 +79,7 @@ public final class ClientPort implements AutoCloseable {
 
     /// The services behind the port.
     ///
-    /// @param history reads the past, for which a follower does not need its source
+    /// @param history reads the past, for which a standby does not need its source
     public record Services(
             KeyValueOperations keyValues,
             KeyValueOperations history,

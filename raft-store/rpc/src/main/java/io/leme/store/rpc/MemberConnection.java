@@ -47,7 +47,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/// A connection to one member, of a command or of a follower. Thread-safe.
+/// A connection to one member, of a command or of a standby. Thread-safe.
 public final class MemberConnection implements AutoCloseable {
     static final Duration CALL_TIMEOUT = Duration.ofMinutes(1);
 

@@ -102,7 +102,7 @@ public final class LeaseOperations {
                 payload -> timeToLiveHere(id(payload)).thenApply(LeaseOperations::bytes));
     }
 
-    /// Lets a follower pass renewals on to its source. Has to be called before the first one.
+    /// Lets a standby pass renewals on to its source. Has to be called before the first one.
     public void wrapRenewals(UnaryOperator<Renewer> wrapper) {
         renewer = wrapper.apply(renewals::renew);
     }

@@ -20,14 +20,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// Connects a [Follower] to a member, and keeps a member without `--follow` from serving the data
-/// of a follower, which it could not keep current.
+/// of a standby, which it could not keep current.
 public final class MemberFollowing implements AutoCloseable {
     private final StoreSettings settings;
     private final RatisNode node;
     private final Applier state;
     private final Optional<Follower> follower;
 
-    /// Set before the follower starts.
+    /// Set before the standby starts.
     private ClientPort.@Nullable Services services;
 
     public MemberFollowing(
@@ -103,7 +103,7 @@ public final class MemberFollowing implements AutoCloseable {
     }
 
     private String missingFlag() {
-        return "this cluster is a follower: start it with --follow=%s until it is promoted"
+        return "this cluster is a standby: start it with --follow=%s until it is promoted"
                 .formatted(String.join(",", state.follow().state().source().endpoints()));
     }
 

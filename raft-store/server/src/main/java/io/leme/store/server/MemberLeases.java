@@ -40,7 +40,7 @@ public final class MemberLeases implements Leadership.Listener {
     /// Whether the next batch of expiries is scheduled. Used by the timer thread alone.
     private boolean expiring;
 
-    /// While the cluster is a follower, only its source expires leases.
+    /// While the cluster is a standby, only its source expires leases.
     private volatile boolean suspended;
 
     private volatile @Nullable FormatUpgrade upgrade;

@@ -143,7 +143,7 @@ public final class ServiceFactory {
                         settings.member().security().writerIdentity()));
     }
 
-    /// A follower has the revisions of its source, so clients may come to it with another lineage.
+    /// A standby has the revisions of its source, so clients may come to it with another lineage.
     private Optional<Lineage> ownLineage() {
         return Optional.of(state.lineage())
                 .filter(it -> it.last().index() >= 0)

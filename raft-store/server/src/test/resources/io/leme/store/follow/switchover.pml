@@ -31,7 +31,7 @@ VARIANT(no_drain);
 VARIANT(no_last_poll);
 VARIANT(copy_of_any_session);
 VARIANT(ignores_promotion_count);
-/* A member that takes its cluster for a follower asks only the source. */
+/* A member that takes its cluster for a standby asks only the source. */
 VARIANT(no_own_read_index);
 /* A member does not notice that its read index has brought a demotion. */
 VARIANT(routes_before_read_index);
@@ -39,7 +39,7 @@ VARIANT(answers_before_applying);
 VARIANT(resends_unanswered_write);
 /* Known limit: an operator disarms the fence. */
 VARIANT(fence_disarmed);
-/* Known limit: a client reads from a fenced cluster, directly or through another follower. */
+/* Known limit: a client reads from a fenced cluster, directly or through another standby. */
 VARIANT(reads_behind_fence);
 
 PROPERTY(one_cluster_takes_writes);
@@ -199,7 +199,7 @@ proctype member() {
             fi;
             excuse_if(fences[called] != 0)
         }
-    :: d_step { /* A source that has become a follower waits for its own source. */
+    :: d_step { /* A source that has become a standby waits for its own source. */
             call == asking && (phase[SOURCE(called)] == independent ||
                 revision[SOURCE(called)] == revision[SOURCE(SOURCE(called))]) ->
             awaited = revision[SOURCE(called)]; call = awaiting;

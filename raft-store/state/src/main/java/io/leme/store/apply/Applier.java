@@ -407,7 +407,7 @@ public final class Applier
         return admission.source();
     }
 
-    /// False while views show a part of a snapshot or of a revision that a follower copies.
+    /// False while views show a part of a snapshot or of a revision that a standby copies.
     public boolean isComplete() {
         return published.isComplete();
     }

@@ -65,6 +65,6 @@ public interface ApplyObserver {
     /// The revisions from now on do not continue the earlier ones.
     default void historyBroken() {}
 
-    /// Called after each entry of a follower, including the one that promotes it.
+    /// Called after each entry of a standby, including the one that promotes it.
     default void followed() {}
 }

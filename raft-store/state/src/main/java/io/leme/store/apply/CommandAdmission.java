@@ -15,7 +15,7 @@ import io.leme.store.storage.Table;
 import java.util.List;
 import java.util.Optional;
 
-/// Decides whether a command may run: a follower refuses changes of its own, then the raised alarms
+/// Decides whether a command may run: a standby refuses changes of its own, then the raised alarms
 /// decide, and then the caller's permissions. Alarms and users are replicated. They are cached here
 /// because every command needs them, and cost two field reads as long as there is no alarm and
 /// authentication is disabled.
@@ -68,7 +68,7 @@ final class CommandAdmission {
                 : Optional.empty();
     }
 
-    /// A fence belongs there too, because it would not stop the writes that a follower copies.
+    /// A fence belongs there too, because it would not stop the writes that a standby copies.
     private static boolean belongsToSource(Command command) {
         return switch (command) {
             case CallerCommand caller -> belongsToSource(caller.command());

@@ -12,7 +12,7 @@ import io.leme.store.storage.memtable.MemTableBackend;
 import java.util.EnumSet;
 import java.util.List;
 
-/// Discards all keys, revisions and leases of a follower, for a new snapshot of its source. This
+/// Discards all keys, revisions and leases of a standby, for a new snapshot of its source. This
 /// follows the batch of its log entry, because only the engine can delete ranges without reading
 /// them. [FollowRow#clearing] lets it be repeated after a crash between the two.
 final class KeySpaceReset {

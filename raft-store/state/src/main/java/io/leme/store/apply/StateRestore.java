@@ -51,11 +51,11 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
     /// Changes the state and makes it durable. Users, leases, keys and alarms are kept; members are
     /// removed, and so are a source and a fence.
     ///
-    /// @throws StorageException if it is the incomplete copy of a follower
+    /// @throws StorageException if it is the incomplete copy of a standby
     public void run(Backend backend) {
         SplitBatch.rollBack(backend);
         if (!FollowRow.read(backend).isComplete()) {
-            throw new StorageException("the state is a follower's incomplete copy of its source");
+            throw new StorageException("the state is a standby's incomplete copy of its source");
         }
         if (LargeDeletion.unfinished(backend).isPresent()) {
             throw new StorageException(

@@ -25,7 +25,7 @@ public final class StateFormat {
     /// The cluster follows another one, or has done so. No other state gets this format.
     public static final int FOLLOWING = 5;
 
-    /// A follower keeps notes about its source, and stages a snapshot before it drops its copy.
+    /// A standby keeps notes about its source, and stages a snapshot before it drops its copy.
     public static final int STAGED_SNAPSHOTS = 6;
 
     /// One revision may delete more than fits into memory. A state gets this format only when a

@@ -16,7 +16,7 @@ import io.leme.store.storage.StateFormat;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/// What the leader of a follower proposes. Each method requires that its commands are accepted.
+/// What the leader of a standby proposes. Each method requires that its commands are accepted.
 public record FollowCommands(StateUnderTest state) {
     static final long SESSION = 11;
     private static final long TIME_MILLIS = 1_000;

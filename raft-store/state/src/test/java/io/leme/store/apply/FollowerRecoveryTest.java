@@ -30,7 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The steps of a follower that take more than one batch: discarding the keys, and a revision in
+/// The steps of a standby that take more than one batch: discarding the keys, and a revision in
 /// parts.
 final class FollowerRecoveryTest {
     private static final BackendFactory BACKENDS = BackendKind.ROCKSDB.factory();
@@ -176,12 +176,12 @@ final class FollowerRecoveryTest {
         leader.part(created("b", 3, 0));
         try (Backend copy = checkpoint("part")) {
             assertThatThrownBy(() -> StateRestore.DEFAULT.run(copy))
-                    .hasMessageContaining("follower");
+                    .hasMessageContaining("standby");
         }
         leader.beginImport();
         try (Backend copy = checkpoint("import")) {
             assertThatThrownBy(() -> StateRestore.DEFAULT.run(copy))
-                    .hasMessageContaining("follower");
+                    .hasMessageContaining("standby");
         }
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// A follower gets a random history as snapshots and as events in random batches, and then has to
+/// A standby gets a random history as snapshots and as events in random batches, and then has to
 /// read and hash like its source.
 final class CopiedHistoryTest {
     /// The events of the source, by revision.

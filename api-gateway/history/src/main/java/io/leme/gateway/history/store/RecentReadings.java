@@ -55,7 +55,7 @@ public final class RecentReadings {
                         .findFirst()
                         .orElse(now);
         Map<Instant, CompletableFuture<Location>> asked = new LinkedHashMap<>();
-        // The client would repeat each call that an importing follower refuses.
+        // The client would repeat each call that an importing standby refuses.
         boolean importing =
                 store.at("/follow/phase").asText().equals(FollowProgress.Phase.IMPORTING.name());
         for (int steps = importing ? 0 : MAX_READINGS; steps > 0; steps--) {

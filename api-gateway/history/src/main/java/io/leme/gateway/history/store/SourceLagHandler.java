@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/// Warns in each response of the API while the store is a follower that is behind its source.
+/// Warns in each response of the API while the store is a standby that is behind its source.
 ///
 /// Threads: any.
 public final class SourceLagHandler implements Handler {

@@ -65,7 +65,7 @@ public final class StoreConsole {
         var endpoints = new EndpointOptions(line);
         try (LemeClient client = endpoints.connect(terminal);
                 MetricsReader metrics = endpoints.metrics(terminal)) {
-            // Any user may call this, even while a follower imports.
+            // Any user may call this, even while a standby imports.
             client.maintenance().members(false);
             new StoreConsole(client, new SyncHistograms(metrics), login.user(), terminal.clock())
                     .serve(port, terminal);

@@ -57,7 +57,7 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
 
     /// @param moment `now`, `oldest`, a revision, or a time in RFC 3339
     /// @return empty if it is compacted, or before the first revision that has a time
-    /// @throws TerminalFailure for a time at which a follower was behind its source
+    /// @throws TerminalFailure for a time at which a standby was behind its source
     public Optional<Moment> locate(String moment) {
         Optional<Moment> found = find(moment, client.history()::locate);
         Optional<Moment> copied = found.isEmpty() ? lowerBound(moment) : Optional.empty();
@@ -69,7 +69,7 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
         return found;
     }
 
-    /// As [#locate], but for such a time returns what the follower had copied.
+    /// As [#locate], but for such a time returns what the standby had copied.
     public Optional<Moment> lowerBound(String moment) {
         return find(moment, client.history()::locateByArrival);
     }

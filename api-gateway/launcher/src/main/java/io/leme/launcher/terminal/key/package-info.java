@@ -1,7 +1,7 @@
 /// The history of a store's keys, read and reverted through the Java client with the user's own
 /// permissions.
 ///
-/// Ranges are serializable and name their revision, so they also work on a follower that has lost
+/// Ranges are serializable and name their revision, so they also work on a standby that has lost
 /// its source. Every write compares the version that it replaces.
 @NullMarked
 package io.leme.launcher.terminal.key;

@@ -31,7 +31,7 @@ final class UserAuthentication {
     private static final String NOT_ENABLED = "etcdserver: authentication is not enabled";
 
     /// The errors after which etcd's Go client logs in again, the last one in the words of etcd
-    /// 3.4. A client has no token if authentication was off when it asked, as on a new follower.
+    /// 3.4. A client has no token if authentication was off when it asked, as on a new standby.
     private static final Set<String> TOKEN_REFUSALS =
             Set.of(
                     ErrorReason.INVALID_AUTH_TOKEN.text(),

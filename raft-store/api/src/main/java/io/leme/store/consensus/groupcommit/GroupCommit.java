@@ -120,7 +120,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     @Override
     public CompletableFuture<Result> propose(Command command, Author author, Requester requester) {
         int bytes = EnvelopeCodec.encodedSize(command);
-        // A follower has to take whatever its source has accepted.
+        // A standby has to take whatever its source has accepted.
         if (bytes > log.maxEntryBytes() - ENVELOPE_OVERHEAD
                 || (bytes > limits.maxRequestBytes() && !(command instanceof FollowChange))) {
             return StoreError.REQUEST_TOO_LARGE.failedFuture();

@@ -12,7 +12,7 @@ import io.leme.store.mvcc.revision.Stamp;
 import java.io.IOException;
 import java.util.Optional;
 
-/// Checks that a follower was current at the time to which its archive is restored. Only the next
+/// Checks that a standby was current at the time to which its archive is restored. Only the next
 /// revisions that it has copied tell that. Used once.
 final class ArrivalGap {
     private final ReplayedState state;
@@ -21,7 +21,7 @@ final class ArrivalGap {
     private Optional<Stamp> next = Optional.empty();
     private boolean promoted;
 
-    /// @param state of a follower, at the time `millis`
+    /// @param state of a standby, at the time `millis`
     ArrivalGap(ReplayedState state, long millis) {
         this.state = state;
         this.millis = millis;
@@ -36,13 +36,13 @@ final class ArrivalGap {
         long revision = state.position().revision();
         if (next.isEmpty()) {
             log.warn(
-                    "the archive is of a follower, whose source may have had revisions after "
+                    "the archive is of a standby, whose source may have had revisions after "
                             + revision
                             + " at that time");
         }
         return next.filter(stamp -> stamp.isLate() && stamp.mayPrecede(millis))
                 .map(stamp ->
-                        ("the follower was behind its source until %s, so the revisions"
+                        ("the standby was behind its source until %s, so the revisions"
                                         + " after %d have no time; use --at-revision")
                                 .formatted(log.time(stamp.timeMillis()), revision));
     }

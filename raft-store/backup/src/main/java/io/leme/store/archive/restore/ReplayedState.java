@@ -40,7 +40,7 @@ final class ReplayedState implements AutoCloseable {
     private final Path root;
     private final Path current;
 
-    /// A checkpoint from before the revision that a follower has last received in parts.
+    /// A checkpoint from before the revision that a standby has last received in parts.
     private final Path whole;
 
     private final BackendFactory backends;

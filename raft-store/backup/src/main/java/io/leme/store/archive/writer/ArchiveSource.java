@@ -28,16 +28,16 @@ public interface ArchiveSource {
     boolean hasStamps();
 
     /// The timeline that the state names. A state that was restored, or forced to be a new cluster,
-    /// names none. Neither does that of a follower from the entry on that discards its keys, even
+    /// names none. Neither does that of a standby from the entry on that discards its keys, even
     /// before [#appliedIndex] shows that entry.
     Optional<Timeline> timeline();
 
-    /// False while a follower has no complete copy of its source.
+    /// False while a standby has no complete copy of its source.
     default boolean isComplete() {
         return true;
     }
 
-    /// Whether an entry asks a follower to discard its keys for a new snapshot.
+    /// Whether an entry asks a standby to discard its keys for a new snapshot.
     default boolean discardsKeys(CommittedEntry entry) {
         return false;
     }

@@ -88,7 +88,7 @@ final class TermWriter {
         }
     }
 
-    /// Writes the rest of the timeline that a follower has left for a new snapshot. That precedes
+    /// Writes the rest of the timeline that a standby has left for a new snapshot. That precedes
     /// the next timeline, which records the last head of this one.
     private void finish() throws IOException {
         Optional<Timeline> left = archive.progress().unfinished();

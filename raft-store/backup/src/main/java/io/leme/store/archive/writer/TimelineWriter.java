@@ -48,7 +48,7 @@ final class TimelineWriter {
 
     private long completeMillis;
 
-    /// The time of the entry after `end`, once that is known to discard the keys of a follower.
+    /// The time of the entry after `end`, once that is known to discard the keys of a standby.
     private OptionalLong discardedMillis = OptionalLong.empty();
 
     /// The last head of this term.
@@ -151,7 +151,7 @@ final class TimelineWriter {
         }
     }
 
-    /// Writes the entries up to a follower's new snapshot, and a last head.
+    /// Writes the entries up to a standby's new snapshot, and a last head.
     void finish() throws IOException {
         if (end.equals(LogPosition.NONE)) {
             return;

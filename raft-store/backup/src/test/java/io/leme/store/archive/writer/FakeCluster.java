@@ -97,7 +97,7 @@ final class FakeCluster {
         }
     }
 
-    /// As a follower does for a new snapshot.
+    /// As a standby does for a new snapshot.
     void discardKeys() {
         timeline = Optional.empty();
         complete = false;

@@ -1,6 +1,6 @@
 package io.leme.store.rpc.call;
 
-/// What a member knows about the age of its data. Only that of a follower can be stale while it has
+/// What a member knows about the age of its data. Only that of a standby can be stale while it has
 /// a leader.
 public enum Staleness {
     CURRENT,

@@ -107,7 +107,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
         endsAt(staleness.get());
     }
 
-    /// A follower without its source is like a member without a leader. Clients know that error by
+    /// A standby without its source is like a member without a leader. Clients know that error by
     /// its text.
     private boolean endsAt(Staleness now) {
         boolean outdated = now == Staleness.USERS_OUTDATED;

@@ -55,7 +55,7 @@ public final class AutoCompactor {
     public void run() {
         long current = revision.getAsLong();
         if (current < (notes.isEmpty() ? compacted : notes.getLast())) {
-            // A follower has taken a snapshot of a source that was restored.
+            // A standby has taken a snapshot of a source that was restored.
             notes.clear();
             compacted = 0;
         }

@@ -140,7 +140,7 @@ public final class SnapshotArchives {
     }
 
     /// Returns false if the files cannot be written, as on a full disk, or hold a part of a
-    /// revision that a follower is copying. Views then still show the revision before.
+    /// revision that a standby is copying. Views then still show the revision before.
     private boolean checkpoint(Path copy) {
         try {
             DurableFiles.createDirectories(directory);

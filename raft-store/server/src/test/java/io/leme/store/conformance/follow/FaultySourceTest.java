@@ -103,7 +103,7 @@ class FaultySourceTest extends TwoSites {
     @Test
     void anAbortSaysThatItsFenceMayRemainUntilItIsRemoved() throws Exception {
         try (var proxy = new SourceProxy(source)) {
-            // So that the follower knows no other way to the source.
+            // So that the standby knows no other way to the source.
             var noMembers =
                     MemberListResponse.newBuilder()
                             .setHeader(source.range(0, true).orFail().getHeader())

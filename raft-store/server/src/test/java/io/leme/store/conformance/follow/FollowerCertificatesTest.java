@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// The source trusts only the CA `trusted`. The follower's port also admits the CA `other`.
+/// The source trusts only the CA `trusted`. The standby's port also admits the CA `other`.
 @Tag("server")
 class FollowerCertificatesTest {
     private static final String REFUSED = "of the same CA";

@@ -355,7 +355,7 @@ class FollowingTest extends TwoSites {
         IntStream.range(0, 100).forEach(i -> source.put("key" + i, "x".repeat(30_000)));
         source.compact(source.put("last", "right"));
         try (var proxy = new SourceProxy(source)) {
-            // As from a source that has compacted less than the follower.
+            // As from a source that has compacted less than the standby.
             proxy.responses.put(
                     "HashKV",
                     _ -> HashKVResponse.newBuilder().setCompactRevision(-1).build().toByteArray());

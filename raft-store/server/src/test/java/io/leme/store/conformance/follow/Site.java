@@ -85,7 +85,7 @@ final class Site implements AutoCloseable {
         return ByteString.copyFromUtf8(text);
     }
 
-    /// Starts or restarts it. A follower has a copy when this returns.
+    /// Starts or restarts it. A standby has a copy when this returns.
     Site start(String... more) throws Exception {
         launch(more);
         if (server != null) {

@@ -121,11 +121,11 @@ class SwitchoverTest extends TwoSites {
                 var command = follower.command(OutputStream.nullOutputStream())) {
             assertThatThrownBy(
                             () -> command.promote(0, () -> rival.promote(0).contains("Promoted")))
-                    .hasMessageContaining("another follower");
+                    .hasMessageContaining("another standby");
 
             eventually(
                     Promised.FOREIGN_FENCE,
-                    () -> follower.status().getProblem().contains("another follower"));
+                    () -> follower.status().getProblem().contains("another standby"));
             follower.abort();
             assertThat(source.alarms())
                     .extracting(AlarmMember::getMemberID)
@@ -136,7 +136,7 @@ class SwitchoverTest extends TwoSites {
             source.close();
             follow();
             assertThatThrownBy(() -> follower.promote(1000))
-                    .hasMessageContaining("another follower");
+                    .hasMessageContaining("another standby");
             try (var forced = follower.command(OutputStream.nullOutputStream())) {
                 assertThat(forced.promote(1000, true, () -> true)).isTrue();
             }

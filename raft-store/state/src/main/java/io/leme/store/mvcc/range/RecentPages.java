@@ -34,7 +34,7 @@ public final class RecentPages {
     /// Has to be called before a state is published.
     public void publishing(StatePosition position, KeyHistogram histogram) {
         compactRevision = position.compactRevision();
-        // A follower's state may hold a part of the next revision until its revision advances.
+        // A standby's state may hold a part of the next revision until its revision advances.
         if (position.revision() > publishedRevision) {
             counts.published(position, histogram);
         }

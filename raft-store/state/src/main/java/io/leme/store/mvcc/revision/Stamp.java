@@ -12,7 +12,7 @@ public record Stamp(long revision, long timeMillis, Author author, long historyB
     /// all members must reach the same sums.
     private static final int EVENT_OVERHEAD_BYTES = 64;
 
-    /// Whether [#timeMillis] tells only when a follower has received the revision.
+    /// Whether [#timeMillis] tells only when a standby has received the revision.
     public boolean isLate() {
         return author.delayMillis() > 0;
     }
