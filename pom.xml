@@ -37,6 +37,7 @@
     <module>api-gateway</module>
     <module>api-gateway/machinery</module>
     <module>api-gateway/base</module>
+    <module>config/testbed</module>
     <module>api-gateway/storage</module>
     <module>api-gateway/etcd</module>
     <module>api-gateway/api</module>
@@ -217,6 +218,11 @@
       </dependency>
       <dependency>
         <groupId>io.leme</groupId>
+        <artifactId>leme-testbed</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.leme</groupId>
         <artifactId>leme-wire</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -270,6 +276,13 @@
         Test jars bring no dependencies. These would reorder a module's class path in builds with tests, so that Maven
         would compile it again, and the AOT caches would become stale.
       -->
+      <dependency>
+        <groupId>io.leme</groupId>
+        <artifactId>leme-testbed</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency>
         <groupId>io.leme</groupId>
         <artifactId>leme-common</artifactId>

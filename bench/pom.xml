@@ -34,10 +34,9 @@
       <groupId>io.leme</groupId>
       <artifactId>leme-gateway-launcher</artifactId>
     </dependency>
-    <!-- The driver's own connections; its native part comes with the gateway. -->
     <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport-classes-epoll</artifactId>
+      <groupId>io.leme</groupId>
+      <artifactId>leme-testbed</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hdrhistogram</groupId>
@@ -134,6 +133,12 @@
         <dependency>
           <groupId>io.leme</groupId>
           <artifactId>leme-fixtures</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <type>test-jar</type>
           <scope>test</scope>
         </dependency>
       </dependencies>

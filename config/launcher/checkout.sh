@@ -23,6 +23,7 @@ has_cache() {
 is_built() {
   local stamp jar jars sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
   [[ $1 == raft-store ]] || sources+=("$home"/{"$1",api-gateway,api-gateway/*,client/java}/{pom.xml,src/main,src/build})
+  [[ $1 != bench ]] || sources+=("$home"/config/testbed/{pom.xml,src/main})
   stamp=$(target_of "$1")/leme-built && [[ -e $stamp && $(<"$stamp") == *":$home/client/wire/target/"* ]] || return 1
   IFS=: read -ra jars <<<"$(<"$stamp")"
   for jar in "${jars[@]}"; do [[ -s $jar ]] || return 1; done

@@ -1,11 +1,11 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.ExternalApiServer;
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.cluster.ServerSource;
-import io.leme.bench.http.ApiEndpoint;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.cluster.ExternalApiServer;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.ServerSource;
+import io.leme.testbed.http.ApiEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.ProcFiles;
-import io.leme.bench.load.Phases;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.cluster.ProcFiles;
+import io.leme.testbed.load.Phases;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

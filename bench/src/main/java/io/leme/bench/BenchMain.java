@@ -1,10 +1,10 @@
 package io.leme.bench;
 
 import io.leme.bench.ceiling.CeilingMain;
-import io.leme.bench.cluster.ClusterCertificates;
 import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
+import io.leme.testbed.cluster.ClusterCertificates;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;

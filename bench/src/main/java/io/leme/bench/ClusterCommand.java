@@ -1,13 +1,13 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.ExternalApiServer;
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.ApiEndpoint;
 import io.leme.bench.scale.ScalePlan;
 import io.leme.bench.scale.ScaleReport;
 import io.leme.bench.scale.ScaleRun;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ExternalApiServer;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.ApiEndpoint;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

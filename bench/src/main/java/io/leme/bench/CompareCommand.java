@@ -1,16 +1,16 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.compare.Comparison;
 import io.leme.bench.compare.ComparisonPlan;
 import io.leme.bench.compare.Scenario;
-import io.leme.bench.report.HtmlPage;
-import io.leme.bench.report.JsonLines;
-import io.leme.bench.report.Results;
-import io.leme.bench.report.TextTable;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.report.HtmlPage;
+import io.leme.testbed.report.JsonLines;
+import io.leme.testbed.report.Results;
+import io.leme.testbed.report.TextTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.ServerSource;
 import io.leme.bench.gateway.ColdRun;
 import io.leme.bench.gateway.FirstCreatesRun;
 import io.leme.bench.gateway.GatewayPlan;
@@ -10,14 +9,15 @@ import io.leme.bench.gateway.GatewayScenario.Group;
 import io.leme.bench.gateway.GatewayTraining;
 import io.leme.bench.gateway.LargeObjectRun;
 import io.leme.bench.gateway.WriteSizes;
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.report.JsonLines;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Results;
-import io.leme.bench.report.TextTable;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
+import io.leme.testbed.cluster.ServerSource;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.report.JsonLines;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Results;
+import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

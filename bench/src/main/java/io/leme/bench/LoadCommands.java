@@ -1,16 +1,16 @@
 package io.leme.bench;
 
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.KeyGenerator;
-import io.leme.bench.load.Load;
-import io.leme.bench.load.LoadDriver;
-import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Meter;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Target;
-import io.leme.bench.load.WatchLoad;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Meter;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Target;
+import io.leme.testbed.load.WatchLoad;
 import java.net.URI;
 import java.util.Locale;
 

@@ -1,14 +1,14 @@
 package io.leme.bench;
 
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.Spread;
-import io.leme.bench.report.TextTable;
 import io.leme.bench.rig.ControlPlaneCost;
 import io.leme.bench.rig.Rig;
 import io.leme.bench.rig.RigControlPlane;
 import io.leme.bench.rig.RigSettings;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.Spread;
+import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.DataDirectory;
 import io.leme.bench.stages.PathStage;
 import io.leme.bench.stages.StageCost;
 import io.leme.bench.stages.StageResults;
 import io.leme.bench.stages.StageRunner;
 import io.leme.bench.stages.StageTable;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

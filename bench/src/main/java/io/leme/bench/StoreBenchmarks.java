@@ -1,17 +1,17 @@
 package io.leme.bench;
 
 import io.leme.bench.archive.ArchiveLagRun;
-import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.cluster.ProcFiles;
-import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.cost.CostRun;
 import io.leme.bench.cost.SerialCosts;
 import io.leme.bench.cost.SerialRun;
 import io.leme.bench.follow.FollowRun;
-import io.leme.bench.load.Pace;
-import io.leme.bench.report.Spread;
-import io.leme.bench.report.TextTable;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.ProcFiles;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.report.Spread;
+import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;

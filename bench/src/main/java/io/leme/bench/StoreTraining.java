@@ -1,15 +1,15 @@
 package io.leme.bench;
 
-import io.leme.bench.cluster.ClusterLeader;
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.KeyGenerator;
-import io.leme.bench.load.Load;
-import io.leme.bench.load.LoadDriver;
-import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
-import io.leme.bench.load.WatchLoad;
+import io.leme.testbed.cluster.ClusterLeader;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.WatchLoad;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;

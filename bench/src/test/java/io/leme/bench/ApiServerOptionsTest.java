@@ -3,9 +3,9 @@ package io.leme.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.bench.cluster.ServerSource;
 import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.cluster.ServerSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

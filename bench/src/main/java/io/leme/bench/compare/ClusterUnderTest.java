@@ -1,12 +1,12 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.cluster.LocalCluster;
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.load.Connections;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.load.Connections;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Consumer;

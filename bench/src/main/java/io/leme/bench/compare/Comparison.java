@@ -1,8 +1,8 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Results;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

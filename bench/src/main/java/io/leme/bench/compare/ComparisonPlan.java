@@ -1,7 +1,7 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ServerProgram;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.KeyGenerator;
-import io.leme.bench.load.Load;
-import io.leme.bench.load.LoadDriver;
-import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.Figure;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RangeStreamResponse;

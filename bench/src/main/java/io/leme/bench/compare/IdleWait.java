@@ -1,6 +1,6 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster;
 import java.time.Duration;
 import java.util.List;
 

@@ -1,12 +1,12 @@
 package io.leme.bench.compare;
 
 import io.grpc.stub.StreamObserver;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.Load;
-import io.leme.bench.load.LoadDriver;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;

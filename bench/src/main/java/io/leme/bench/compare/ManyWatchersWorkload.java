@@ -1,18 +1,18 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.LocalCluster;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.KeyGenerator;
-import io.leme.bench.load.Load;
-import io.leme.bench.load.LoadDriver;
-import io.leme.bench.load.Loads;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
-import io.leme.bench.load.WatchResponseParser;
-import io.leme.bench.load.WatchStreams;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.WatchResponseParser;
+import io.leme.testbed.load.WatchStreams;
+import io.leme.testbed.report.Figure;
 import io.leme.wire.rpc.WatchCreateRequest;
 
 /// Puts under one watcher for each key, compared with puts under ten watchers. Each put matches one

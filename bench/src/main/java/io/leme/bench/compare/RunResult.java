@@ -1,7 +1,7 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.load.Measurement;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.report.Figure;
 import java.util.EnumMap;
 import java.util.Map;
 

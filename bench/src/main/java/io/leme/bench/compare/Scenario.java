@@ -1,7 +1,7 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.load.Pace;
-import io.leme.bench.report.Sample;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.report.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

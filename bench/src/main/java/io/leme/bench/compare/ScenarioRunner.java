@@ -1,15 +1,15 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.LocalCluster;
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.cluster.ServerProgram;
 import io.leme.bench.compare.Workloads.ColdPutWorkload;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.Figure;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Sample;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Sample;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

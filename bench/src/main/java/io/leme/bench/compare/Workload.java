@@ -1,8 +1,8 @@
 package io.leme.bench.compare;
 
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
 import java.io.IOException;
 
 /// Load of one scenario on a running cluster. Runs one at a time.

@@ -1,7 +1,7 @@
 package io.leme.bench.cost;
 
-import io.leme.bench.cluster.LocalCluster;
-import io.leme.bench.cluster.ProcFiles;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.ProcFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

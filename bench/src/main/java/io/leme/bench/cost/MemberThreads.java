@@ -1,6 +1,6 @@
 package io.leme.bench.cost;
 
-import io.leme.bench.cluster.ProcFiles;
+import io.leme.testbed.cluster.ProcFiles;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

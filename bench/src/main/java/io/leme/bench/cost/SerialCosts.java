@@ -1,6 +1,6 @@
 package io.leme.bench.cost;
 
-import io.leme.bench.report.Spread;
+import io.leme.testbed.report.Spread;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.leme.bench.cost;
 
-import io.leme.bench.cluster.ProcFiles;
-import io.leme.bench.cluster.SystemCommand;
+import io.leme.testbed.cluster.ProcFiles;
+import io.leme.testbed.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;

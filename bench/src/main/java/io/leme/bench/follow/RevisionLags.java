@@ -1,7 +1,7 @@
 package io.leme.bench.follow;
 
-import io.leme.bench.load.WatchResponseParser;
-import io.leme.bench.load.WatchStreams;
+import io.leme.testbed.load.WatchResponseParser;
+import io.leme.testbed.load.WatchStreams;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.cluster.ExternalApiServer;
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.LocalTlsServer;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.ExternalApiServer;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.LocalTlsServer;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;

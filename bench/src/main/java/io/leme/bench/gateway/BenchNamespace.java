@@ -1,12 +1,12 @@
 package io.leme.bench.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.http.BlockingResponse;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.http.BlockingResponse;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.Polling;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

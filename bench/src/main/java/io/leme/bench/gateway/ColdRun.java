@@ -1,12 +1,12 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.ServerSource;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Results;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ServerSource;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Results;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

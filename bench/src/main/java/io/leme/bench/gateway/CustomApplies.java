@@ -1,8 +1,8 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.WidgetConfigurations;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.WidgetConfigurations;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,12 +1,12 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.ServerSource;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Results;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ServerSource;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Results;
 import java.io.IOException;
 import java.time.Duration;
 

@@ -1,12 +1,12 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.cluster.ServerSource;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.ResultCollector;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.ServerSource;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,16 +1,16 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.cluster.ExternalApiServer;
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.load.Load;
-import io.leme.bench.report.ResultCollector;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.cluster.ExternalApiServer;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -1,13 +1,13 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.report.Figure;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Results;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Results;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

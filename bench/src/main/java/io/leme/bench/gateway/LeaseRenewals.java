@@ -1,10 +1,10 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.ProtobufBodies;
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.http.MessageScanner;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.ProtobufBodies;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.http.MessageScanner;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;

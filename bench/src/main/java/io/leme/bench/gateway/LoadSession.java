@@ -1,18 +1,18 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Meter;
-import io.leme.bench.report.Figure;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Sample;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Meter;
+import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Sample;
 import java.io.IOException;
 import java.util.Map;
 

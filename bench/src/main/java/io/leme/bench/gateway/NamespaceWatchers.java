@@ -1,15 +1,15 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.load.LoadDriver;
-import io.leme.bench.load.Measurement;
-import io.leme.bench.load.Meter;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Meter;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.Polling;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;

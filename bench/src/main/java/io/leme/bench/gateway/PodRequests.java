@@ -1,8 +1,8 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.http.HttpLoad;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.http.HttpLoad;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.util.concurrent.atomic.AtomicLong;
 

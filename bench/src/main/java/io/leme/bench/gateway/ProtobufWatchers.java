@@ -1,8 +1,8 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.http.MessageScanner;
-import io.leme.bench.http.ObjectHead;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.ResponseHandler;
-import io.leme.bench.http.ScanningHandler;
+import io.leme.testbed.http.MessageScanner;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.ResponseHandler;
+import io.leme.testbed.http.ScanningHandler;
 import io.netty.buffer.ByteBuf;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.report.Figure;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;

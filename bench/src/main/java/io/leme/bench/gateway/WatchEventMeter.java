@@ -1,7 +1,7 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.http.ResponseHandler;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.http.ResponseHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

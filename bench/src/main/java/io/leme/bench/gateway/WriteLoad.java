@@ -1,7 +1,7 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.report.Figure;
 import java.util.Map;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import io.leme.bench.body.ReplicaSetPods;
+import io.leme.testbed.body.ReplicaSetPods;
 
 /// The sizes of the scenarios `first-small`, `first-large`, `patch` and `apply`.
 ///

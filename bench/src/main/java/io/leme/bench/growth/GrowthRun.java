@@ -2,12 +2,12 @@ package io.leme.bench.growth;
 
 import static io.leme.bench.growth.GrowthRow.FACTOR;
 
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.ResultCollector;
-import io.leme.bench.report.Spread;
-import io.leme.bench.report.TextTable;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Spread;
+import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.leme.bench.growth;
 
-import io.leme.bench.report.ResultCollector;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 
 /// An operation that can be repeated, and fails if the server's answer is wrong.

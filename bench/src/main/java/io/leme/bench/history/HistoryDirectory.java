@@ -1,12 +1,12 @@
 package io.leme.bench.history;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.cluster.LocalApiServer;
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.http.HttpConnections;
 import io.leme.client.LemeClient;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.HttpConnections;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

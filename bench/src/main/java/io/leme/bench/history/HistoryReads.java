@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.regex.Matcher;

@@ -1,9 +1,9 @@
 package io.leme.bench.history;
 
-import io.leme.bench.cluster.DataDirectory;
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.report.Spread;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.report.Spread;
 import java.io.IOException;
 import java.util.SplittableRandom;
 

@@ -1,6 +1,5 @@
 package io.leme.bench.history;
 
-import io.leme.bench.body.ReplicaSetPods;
 import io.leme.client.LemeClient;
 import io.leme.client.history.Locator;
 import io.leme.client.history.Moment;
@@ -8,6 +7,7 @@ import io.leme.client.kv.Author;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
+import io.leme.testbed.body.ReplicaSetPods;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.body.BodyTemplate;
-import io.leme.bench.body.ReplicaSetPods;
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.BodyTemplate;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -1,8 +1,6 @@
 package io.leme.bench.micro;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.bench.body.BodyTemplate;
-import io.leme.bench.body.ReplicaSetPods;
 import io.leme.gateway.admission.AdmissionChain;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.cache.CacheSettings;
@@ -45,6 +43,8 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.testbed.body.BodyTemplate;
+import io.leme.testbed.body.ReplicaSetPods;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;

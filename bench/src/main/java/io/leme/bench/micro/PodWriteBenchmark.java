@@ -1,7 +1,7 @@
 package io.leme.bench.micro;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.bench.body.ProtobufBodies;
+import io.leme.testbed.body.ProtobufBodies;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.leme.bench.micro;
 
 import io.grpc.MethodDescriptor.Marshaller;
-import io.leme.bench.load.KeyGenerator;
 import io.leme.store.command.Put;
 import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.RequestConverter;
+import io.leme.testbed.load.KeyGenerator;
 import io.leme.wire.rpc.PutRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,12 +1,12 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.cluster.Startup;
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

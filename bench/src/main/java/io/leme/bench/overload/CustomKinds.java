@@ -1,8 +1,8 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 

@@ -1,6 +1,6 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.http.HttpProtocol;
+import io.leme.testbed.http.HttpProtocol;
 import java.io.IOException;
 
 /// Sends the requests of one round of a prepared scenario.

@@ -1,6 +1,6 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.cluster.LocalApiServer;
+import io.leme.testbed.cluster.LocalApiServer;
 
 /// The heap of a process after a full collection, and its resident memory; -1 if unknown.
 record MemoryUse(long heapBytes, long residentBytes) {

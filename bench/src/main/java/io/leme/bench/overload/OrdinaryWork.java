@@ -1,11 +1,11 @@
 package io.leme.bench.overload;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.WatchLines;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.WatchLines;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.http.HttpProtocol;
+import io.leme.testbed.http.HttpProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

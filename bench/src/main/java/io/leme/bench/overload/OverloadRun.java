@@ -1,7 +1,7 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.cluster.ProcessGroup;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.cluster.ProcessGroup;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

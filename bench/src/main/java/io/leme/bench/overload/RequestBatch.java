@@ -1,11 +1,11 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.http.ExcerptHandler;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.ResponseHandler;
-import io.leme.bench.load.FixedCountRun;
-import io.leme.bench.load.Load;
+import io.leme.testbed.http.ExcerptHandler;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.ResponseHandler;
+import io.leme.testbed.load.FixedCountRun;
+import io.leme.testbed.load.Load;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,6 +1,6 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.report.TextTable;
+import io.leme.testbed.report.TextTable;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -2,12 +2,12 @@ package io.leme.bench.overload;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.body.LargeBodies;
-import io.leme.bench.body.RequestBodies;
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.LargeBodies;
+import io.leme.testbed.body.RequestBodies;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.List;

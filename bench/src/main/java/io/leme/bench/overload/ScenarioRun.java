@@ -1,8 +1,8 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package io.leme.bench.overload;
 
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.report.LineChart;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.report.LineChart;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

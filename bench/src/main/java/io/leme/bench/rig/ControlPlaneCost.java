@@ -1,9 +1,9 @@
 package io.leme.bench.rig;
 
-import io.leme.bench.cluster.ProcessGroup;
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.load.Phases;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.ProcessGroup;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 

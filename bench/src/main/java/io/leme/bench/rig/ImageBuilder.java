@@ -1,8 +1,8 @@
 package io.leme.bench.rig;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.cluster.SystemCommand;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.testbed.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

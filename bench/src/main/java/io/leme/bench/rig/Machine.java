@@ -1,9 +1,9 @@
 package io.leme.bench.rig;
 
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.cluster.SystemCommand;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.cluster.SystemCommand;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,10 @@ package io.leme.bench.rig;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.leme.bench.cluster.ProcessGroup;
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.ProcessGroup;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.leme.bench.rig;
 
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.http.HttpConnection;
-import io.leme.bench.http.MessageScanner;
-import io.leme.bench.http.ObjectHead;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.ResponseHandler;
-import io.leme.bench.http.ScanningHandler;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.http.HttpConnection;
+import io.leme.testbed.http.MessageScanner;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.ResponseHandler;
+import io.leme.testbed.http.ScanningHandler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

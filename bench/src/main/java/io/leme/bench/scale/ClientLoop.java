@@ -1,11 +1,11 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.load.FixedCountRun;
-import io.leme.bench.load.Load;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.load.FixedCountRun;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.Polling;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.time.Duration;

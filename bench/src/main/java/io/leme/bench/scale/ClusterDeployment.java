@@ -1,9 +1,9 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.body.ReplicaSetPods;
 import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,8 +1,8 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.cluster.ProcessGroup;
-import io.leme.bench.report.Spread;
-import io.leme.bench.report.TextTable;
+import io.leme.testbed.cluster.ProcessGroup;
+import io.leme.testbed.report.Spread;
+import io.leme.testbed.report.TextTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;

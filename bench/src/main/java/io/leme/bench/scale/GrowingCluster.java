@@ -1,9 +1,9 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.ProcessGroup;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ProcessGroup;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.http.MessageScanner;
-import io.leme.bench.http.ObjectHead;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.ResponseHandler;
-import io.leme.bench.http.ScanningHandler;
+import io.leme.testbed.http.MessageScanner;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.ResponseHandler;
+import io.leme.testbed.http.ScanningHandler;
 import java.util.concurrent.CompletableFuture;
 
 /// A watch as an informer keeps it: when the server ends it, it goes on from the last version.

@@ -1,9 +1,9 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.body.NodeBodies;
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.http.ObjectHead;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.NodeBodies;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

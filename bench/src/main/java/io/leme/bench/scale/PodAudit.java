@@ -1,7 +1,7 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.body.ReplicaSetPods;
 import io.leme.bench.scale.ApiConnection.ListPage;
+import io.leme.testbed.body.ReplicaSetPods;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;

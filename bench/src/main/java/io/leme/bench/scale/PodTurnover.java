@@ -1,8 +1,8 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.body.NodeBodies;
-import io.leme.bench.body.ReplicaSetPods;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.body.NodeBodies;
+import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.util.BitSet;

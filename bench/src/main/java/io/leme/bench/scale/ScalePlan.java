@@ -1,6 +1,6 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.body.ReplicaSetPods;
+import io.leme.testbed.body.ReplicaSetPods;
 import java.time.Duration;
 
 /// The cluster of a run, its load, and the lengths of its steps.

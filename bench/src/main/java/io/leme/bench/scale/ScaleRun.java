@@ -1,9 +1,9 @@
 package io.leme.bench.scale;
 
-import io.leme.bench.cluster.ApiServer;
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.OutgoingRequest;
+import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

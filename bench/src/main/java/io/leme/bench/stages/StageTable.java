@@ -1,7 +1,7 @@
 package io.leme.bench.stages;
 
-import io.leme.bench.report.Spread;
-import io.leme.bench.report.TextTable;
+import io.leme.testbed.report.Spread;
+import io.leme.testbed.report.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

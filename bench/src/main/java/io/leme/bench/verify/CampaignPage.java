@@ -1,6 +1,6 @@
 package io.leme.bench.verify;
 
-import io.leme.bench.report.HtmlPage;
+import io.leme.testbed.report.HtmlPage;
 import java.util.Comparator;
 
 /// Formats a campaign as one HTML page: the verdict, and a chart of each round.

@@ -1,6 +1,6 @@
 package io.leme.bench.verify;
 
-import io.leme.bench.cluster.DataDirectory;
+import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.leme.bench.verify;
 
-import io.leme.bench.report.Svg;
+import io.leme.testbed.report.Svg;
 import java.util.List;
 import java.util.NavigableMap;
 

@@ -1,13 +1,13 @@
 package io.leme.bench.workloads;
 
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.HttpConnections;
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.WatchLines;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.WatchLines;
+import io.leme.testbed.report.Figure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

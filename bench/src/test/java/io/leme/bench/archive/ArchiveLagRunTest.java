@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;

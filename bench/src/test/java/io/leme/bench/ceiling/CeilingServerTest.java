@@ -3,8 +3,8 @@ package io.leme.bench.ceiling;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.Target;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Target;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.report.Figure;
-import io.leme.bench.report.Results;
-import io.leme.bench.report.Sample;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.Results;
+import io.leme.testbed.report.Sample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

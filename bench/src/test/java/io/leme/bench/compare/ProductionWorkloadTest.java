@@ -2,12 +2,12 @@ package io.leme.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.Figure;
 import io.leme.fixtures.Programs;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.Figure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

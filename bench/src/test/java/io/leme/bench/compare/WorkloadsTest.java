@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.cluster.LocalCluster.Network;
-import io.leme.bench.cluster.ResourceMeter;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
-import io.leme.bench.report.Figure;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.Figure;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;

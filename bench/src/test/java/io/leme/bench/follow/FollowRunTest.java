@@ -3,9 +3,9 @@ package io.leme.bench.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.load.Pace;
-import io.leme.bench.load.Phases;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

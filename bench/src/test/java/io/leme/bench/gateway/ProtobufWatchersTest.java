@@ -3,11 +3,11 @@ package io.leme.bench.gateway;
 import static io.leme.bench.gateway.WatchEvents.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.http.HttpConnector;
-import io.leme.bench.http.HttpProtocol;
-import io.leme.bench.http.LocalTlsServer;
 import io.leme.common.lifecycle.Closer;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.LocalTlsServer;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;

@@ -2,7 +2,7 @@ package io.leme.bench.gateway;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
-import io.leme.bench.body.ProtobufBodies;
+import io.leme.testbed.body.ProtobufBodies;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 

@@ -2,7 +2,7 @@ package io.leme.bench.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.http.MessageScanner;
+import io.leme.testbed.http.MessageScanner;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;

@@ -3,10 +3,10 @@ package io.leme.bench.growth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.cluster.ServerProgram;
-import io.leme.bench.cluster.ServerSource;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Programs;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.ServerSource;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -5,8 +5,8 @@ import static io.leme.bench.growth.GrowthRow.Scaling.WORK;
 import static io.leme.bench.growth.TimedOperation.checkCount;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.load.Phases;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.load.Phases;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.leme.bench.overload;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.http.HttpProtocol;
+import io.leme.testbed.http.HttpProtocol;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static io.leme.bench.rig.StoryApplication.awaitKubelets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.leme.bench.cluster.ServerProcess;
 import io.leme.fixtures.Programs;
 import io.leme.fixtures.SourceTree;
+import io.leme.testbed.cluster.ServerProcess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

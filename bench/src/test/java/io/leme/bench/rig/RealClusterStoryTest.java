@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.cluster.ProcFiles;
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.ProcFiles;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.load.Polling;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -4,8 +4,8 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.load.Polling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -4,8 +4,8 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.leme.bench.cluster.ServerProcess;
 import io.leme.fixtures.Eventually;
+import io.leme.testbed.cluster.ServerProcess;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;

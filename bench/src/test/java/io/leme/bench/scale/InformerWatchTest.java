@@ -3,10 +3,10 @@ package io.leme.bench.scale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.bench.http.ApiEndpoint;
-import io.leme.bench.http.MessageScannerTest;
-import io.leme.bench.http.OutgoingRequest;
-import io.leme.bench.http.ResponseHandler;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.MessageScannerTest;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.ResponseHandler;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.net.URI;

@@ -1,8 +1,10 @@
 package io.leme.bench.verify.fault;
 
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.FaultSpan;
 import io.leme.bench.verify.RoundRecorder;
+import io.leme.testbed.fault.Fault;
+import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

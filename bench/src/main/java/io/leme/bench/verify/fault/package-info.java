@@ -1,5 +1,5 @@
-/// The faults of a round: their kinds, their random schedule, and the check that the system serves
-/// whenever the faults allow it.
+/// The random schedule of the faults of a round, and the check that the system serves whenever the
+/// faults allow it.
 @NullMarked
 package io.leme.bench.verify.fault;
 

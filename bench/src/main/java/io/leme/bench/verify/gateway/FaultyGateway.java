@@ -1,12 +1,12 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.cluster.Link;
-import io.leme.bench.cluster.LinkProxy;
-import io.leme.bench.cluster.LocalApiServer;
-import io.leme.bench.cluster.ServerPorts;
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.cluster.SystemCommand;
-import io.leme.bench.load.Polling;
+import io.leme.testbed.cluster.Link;
+import io.leme.testbed.cluster.LinkProxy;
+import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.cluster.SystemCommand;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.cluster.Link;
-import io.leme.bench.verify.fault.Fault;
-import io.leme.bench.verify.fault.FaultType;
+import io.leme.testbed.cluster.Link;
+import io.leme.testbed.fault.Fault;
+import io.leme.testbed.fault.FaultType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.leme.bench.verify.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.ClientThreads;
-import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.bench.verify.gateway.GatewayTraffic.Callers;
+import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

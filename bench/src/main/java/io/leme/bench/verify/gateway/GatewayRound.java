@@ -1,18 +1,18 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.bench.verify.RoundReport;
-import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.FaultyClusterSettings;
-import io.leme.bench.verify.cluster.StoreUnderTest;
-import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.fault.FaultSchedule;
-import io.leme.bench.verify.fault.FaultType;
-import io.leme.bench.verify.fault.StoreFaults;
 import io.leme.bench.verify.fault.SystemUnderFaults;
 import io.leme.bench.verify.gateway.GatewayHistory.Committed;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.FaultyClusterSettings;
+import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.fault.FaultKind;
+import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.fault.StoreFaults;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

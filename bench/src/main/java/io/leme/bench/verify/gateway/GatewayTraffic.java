@@ -1,7 +1,7 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.ClientThreads;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,13 +2,13 @@ package io.leme.bench.verify.gateway;
 
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
-import io.leme.bench.load.Connections;
-import io.leme.bench.load.Target;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundRecorder;
-import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.GrpcEndpoint;
 import io.leme.bench.verify.store.NamespaceTraffic;
+import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

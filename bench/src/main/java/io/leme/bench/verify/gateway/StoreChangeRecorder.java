@@ -1,7 +1,6 @@
 package io.leme.bench.verify.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.gateway.GatewayHistory.Committed;
 import io.leme.client.LemeClient;
 import io.leme.client.error.StoreException;
@@ -12,6 +11,7 @@ import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

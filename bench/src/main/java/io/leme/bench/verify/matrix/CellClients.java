@@ -1,8 +1,5 @@
 package io.leme.bench.verify.matrix;
 
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.load.Polling;
-import io.leme.bench.verify.cluster.FaultyMember;
 import io.leme.bench.verify.matrix.RequestTimes.Request;
 import io.leme.bench.verify.matrix.ServiceLevel.Client;
 import io.leme.client.LemeClient;
@@ -17,6 +14,9 @@ import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.WatchGrpc;
 import java.io.IOException;

@@ -1,20 +1,20 @@
 package io.leme.bench.verify.matrix;
 
-import static io.leme.bench.verify.cluster.FileDamage.Kind.CUT;
-import static io.leme.bench.verify.cluster.FileDamage.Kind.FLIPPED;
-import static io.leme.bench.verify.cluster.FileDamage.Kind.MISSING;
+import static io.leme.testbed.cluster.FileDamage.Kind.CUT;
+import static io.leme.testbed.cluster.FileDamage.Kind.FLIPPED;
+import static io.leme.testbed.cluster.FileDamage.Kind.MISSING;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.cluster.Link;
-import io.leme.bench.cluster.ProcFiles;
-import io.leme.bench.load.Loads;
-import io.leme.bench.load.Polling;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.FileDamage;
-import io.leme.bench.verify.cluster.MemberCalls;
-import io.leme.bench.verify.cluster.StoreUnderTest;
-import io.leme.bench.verify.cluster.SyscallInjection;
-import io.leme.bench.verify.fault.Fault;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.FileDamage;
+import io.leme.testbed.cluster.Link;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.ProcFiles;
+import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.SyscallInjection;
+import io.leme.testbed.fault.Fault;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;

@@ -1,8 +1,8 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.MemberCalls;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.PutResponse;
 import java.io.IOException;

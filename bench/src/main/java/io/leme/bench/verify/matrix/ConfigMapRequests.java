@@ -1,6 +1,6 @@
 package io.leme.bench.verify.matrix;
 
-import io.leme.bench.http.ApiEndpoint;
+import io.leme.testbed.http.ApiEndpoint;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

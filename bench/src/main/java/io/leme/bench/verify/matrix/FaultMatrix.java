@@ -1,7 +1,7 @@
 package io.leme.bench.verify.matrix;
 
-import io.leme.bench.cluster.DataDirectory;
 import io.leme.client.error.StoreException;
+import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.FileDamage;
-import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.FileDamage;
+import io.leme.testbed.cluster.StoreUnderTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

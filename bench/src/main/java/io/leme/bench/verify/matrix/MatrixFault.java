@@ -1,6 +1,6 @@
 package io.leme.bench.verify.matrix;
 
-import io.leme.bench.verify.fault.FaultKind;
+import io.leme.testbed.fault.FaultKind;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;

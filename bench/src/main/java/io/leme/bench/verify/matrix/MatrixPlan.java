@@ -1,6 +1,6 @@
 package io.leme.bench.verify.matrix;
 
-import io.leme.bench.verify.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.StoreUnderTest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.cluster.Link;
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.load.Polling;
-import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.FaultyClusterSettings;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
-import io.leme.bench.verify.cluster.StoreUnderTest;
 import io.leme.bench.verify.gateway.FaultyGateway;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.FaultyClusterSettings;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.Link;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;

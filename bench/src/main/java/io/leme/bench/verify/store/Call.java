@@ -1,6 +1,6 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.verify.cluster.CallOutcome;
+import io.leme.testbed.cluster.CallOutcome;
 
 /// A request and its outcome. A request that has failed may still take effect, at any later time.
 record Call<Q, R>(String member, long invoked, long returned, Q request, CallOutcome<R> outcome) {

@@ -1,15 +1,15 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.cluster.Startup;
-import io.leme.bench.verify.cluster.CallOutcome;
-import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.FaultyClusterSettings;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
-import io.leme.bench.verify.cluster.StoreUnderTest;
-import io.leme.bench.verify.fault.SourceLinks;
-import io.leme.bench.verify.fault.StoreFaults;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.CallOutcome;
+import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.FaultyClusterSettings;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.fault.SourceLinks;
+import io.leme.testbed.fault.StoreFaults;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatusRequest;

@@ -1,7 +1,7 @@
 package io.leme.bench.verify.store;
 
 import io.grpc.StatusException;
-import io.leme.bench.verify.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchRequest;

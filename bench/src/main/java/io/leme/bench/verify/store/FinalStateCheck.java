@@ -1,11 +1,11 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.GuaranteeViolation;
-import io.leme.bench.verify.cluster.FaultyCluster;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.GrpcEndpoint;
-import io.leme.bench.verify.cluster.MemberCalls;
+import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;

@@ -1,7 +1,7 @@
 package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.load.Loads;
+import io.leme.testbed.load.Loads;
 import java.util.Comparator;
 import java.util.NavigableMap;
 

@@ -2,8 +2,8 @@ package io.leme.bench.verify.store;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.verify.cluster.FaultyMember;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;

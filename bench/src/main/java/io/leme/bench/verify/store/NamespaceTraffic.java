@@ -1,11 +1,11 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.load.Polling;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundRecorder;
-import io.leme.bench.verify.cluster.CallOutcome;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.CallOutcome;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;

@@ -1,10 +1,10 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.cluster.ServerProcess;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
 import io.leme.store.follow.PromoteCommand;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.follow.FollowStatus;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,8 +1,8 @@
 package io.leme.bench.verify.store;
 
 import io.grpc.MethodDescriptor;
-import io.leme.bench.verify.cluster.CallOutcome;
-import io.leme.bench.verify.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.CallOutcome;
+import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;

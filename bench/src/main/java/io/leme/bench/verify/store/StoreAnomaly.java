@@ -2,7 +2,7 @@ package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.verify.InjectedAnomaly;
-import io.leme.bench.verify.cluster.CallOutcome;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.TxnRequest;

@@ -2,10 +2,10 @@ package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.FaultSpan;
 import io.leme.bench.verify.RoundRecorder;
-import io.leme.bench.verify.fault.Fault;
-import io.leme.bench.verify.fault.FaultKind;
-import io.leme.bench.verify.fault.FaultType;
 import io.leme.bench.verify.store.PromoteRun.Stage;
+import io.leme.testbed.fault.Fault;
+import io.leme.testbed.fault.FaultKind;
+import io.leme.testbed.fault.FaultType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@ package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.bench.verify.RoundReport;
-import io.leme.bench.verify.cluster.FaultyClusterSettings;
-import io.leme.bench.verify.cluster.StoreUnderTest;
-import io.leme.bench.verify.fault.FaultKind;
+import io.leme.testbed.cluster.FaultyClusterSettings;
+import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.fault.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

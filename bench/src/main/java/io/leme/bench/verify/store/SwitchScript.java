@@ -1,11 +1,11 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.load.Polling;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.MemberCalls;
-import io.leme.bench.verify.fault.FaultKind;
 import io.leme.bench.verify.store.PromoteRun.Stage;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.fault.FaultKind;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatus.Phase;
 import io.leme.wire.rpc.RequestOp;

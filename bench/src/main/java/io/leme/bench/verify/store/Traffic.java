@@ -2,8 +2,8 @@ package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.verify.ClientThreads;
-import io.leme.bench.verify.cluster.FaultyMember;
-import io.leme.bench.verify.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.KVGrpc;

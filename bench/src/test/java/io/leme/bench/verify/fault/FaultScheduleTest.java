@@ -6,6 +6,8 @@ import io.leme.bench.verify.FaultSpan;
 import io.leme.bench.verify.GuaranteeViolation;
 import io.leme.bench.verify.RoundRecorder;
 import io.leme.bench.verify.RoundReport;
+import io.leme.testbed.fault.Fault;
+import io.leme.testbed.fault.FaultType;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundReport;
-import io.leme.bench.verify.fault.FaultKind;
+import io.leme.testbed.fault.FaultKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;

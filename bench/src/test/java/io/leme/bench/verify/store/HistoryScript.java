@@ -1,6 +1,6 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.verify.cluster.CallOutcome;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.PutRequest;

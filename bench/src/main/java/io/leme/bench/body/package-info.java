@@ -1,7 +1,0 @@
-/// Request bodies as the clients of a cluster send them, cheap enough for a driver that shares its
-/// processors with the server. A body is encoded once, as a [BodyTemplate], and each request
-/// overwrites a few bytes in a copy of it.
-@NullMarked
-package io.leme.bench.body;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Collects results, and formats them as text tables, JSON lines and a self-contained HTML page.
-@NullMarked
-package io.leme.bench.report;
-
-import org.jspecify.annotations.NullMarked;

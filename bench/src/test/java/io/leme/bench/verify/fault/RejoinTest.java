@@ -1,0 +1,310 @@
+package io.leme.bench.verify.fault;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.leme.fixtures.SourceTree;
+import io.leme.store.apply.Applier;
+import io.leme.store.apply.ApplyObserver;
+import io.leme.store.apply.StateRestore;
+import io.leme.store.base.Bytes;
+import io.leme.store.command.Command;
+import io.leme.store.command.Envelope;
+import io.leme.store.command.MetaChange.RaiseFormat;
+import io.leme.store.command.Put;
+import io.leme.store.command.codec.EnvelopeCodec;
+import io.leme.store.config.MemberDirectory;
+import io.leme.store.config.StoreSettings;
+import io.leme.store.consensus.LogPosition;
+import io.leme.store.ratis.RatisNode;
+import io.leme.store.server.RatisSettingsFactory;
+import io.leme.store.storage.Backend;
+import io.leme.store.storage.StateFormat;
+import io.leme.store.storage.files.DurableFiles;
+import io.leme.store.storage.files.StateDirectory;
+import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.Link;
+import io.leme.testbed.cluster.LinkProxy;
+import io.leme.testbed.cluster.MemberAddress;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.SocketOwner;
+import io.leme.testbed.load.BackgroundLoad;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Target;
+import io.leme.wire.rpc.HashKVRequest;
+import io.leme.wire.rpc.HashKVResponse;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+
+/// A wiped member rejoins a large cluster under writes, over a slow link that falls silent once and
+/// is reset once. The members run as the launcher starts them, and log to `target/rejoin`.
+@Tag("cluster")
+@EnabledIfSystemProperty(named = "leme.rejoin.megabytes", matches = "\\d+")
+class RejoinTest {
+    private static final long STATE_BYTES = Long.getLong("leme.rejoin.megabytes", 0) * 1_000_000;
+    private static final long LINK_BYTES_PER_SECOND = 20_000_000;
+    private static final int STORED_VALUE_BYTES = 30_000;
+    private static final int WRITTEN_VALUE_BYTES = 1000;
+    private static final Duration PATIENCE =
+            Duration.ofMinutes(5).plusSeconds(STATE_BYTES / LINK_BYTES_PER_SECOND);
+    private static final int WIPED = 2;
+
+    private final Path logs = Path.of("target", "rejoin").toAbsolutePath();
+    private final Path data = logs.resolve("data");
+    private final List<MemberAddress> members = new ArrayList<>();
+    private final List<LinkProxy> proxies = new ArrayList<>();
+    private final Map<Integer, ServerProcess> processes = new ConcurrentHashMap<>();
+    private final Link down = new Link();
+    private final Link up = new Link();
+    private final long beganNanos = System.nanoTime();
+
+    @BeforeEach
+    void startFilledMembers() throws Exception {
+        DurableFiles.deleteTree(logs);
+        down.setBytesPerSecond(LINK_BYTES_PER_SECOND);
+        up.setBytesPerSecond(LINK_BYTES_PER_SECOND);
+        for (MemberAddress address : MemberAddress.free(3)) {
+            int member = members.size();
+            var proxy = new LinkProxy();
+            proxies.add(proxy);
+            members.add(address.behind(proxy.port()));
+            proxy.forwardTo(address.peerUrl().getPort(), port -> Optional.of(route(port, member)));
+        }
+        restoreAll(fill());
+        report("filled %d MB".formatted(DataDirectory.bytes(directory(0)) / 1_000_000));
+        for (int member = 0; member < members.size(); member++) {
+            start(member, "new");
+        }
+        for (int member = 0; member < members.size(); member++) {
+            awaitLine(member, "ready to serve client requests");
+        }
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        for (ServerProcess process : processes.values()) {
+            process.kill();
+        }
+        proxies.forEach(LinkProxy::close);
+        DurableFiles.deleteTree(data);
+    }
+
+    @Test
+    @Timeout(value = 1, unit = TimeUnit.DAYS)
+    void aWipedMemberRejoinsWithOneCopy() throws Exception {
+        processes.get(WIPED).close();
+        DurableFiles.deleteTree(directory(WIPED));
+        var keys = KeyGenerator.withDifferentValues("hot/", 10_000, WRITTEN_VALUE_BYTES);
+        Measurement writes;
+        try (var others = connect(WIPED);
+                var load =
+                        BackgroundLoad.start(
+                                others, Loads.put(others, keys), new Pace.OpenLoop(500, 2000))) {
+            start(WIPED, "existing");
+            cutTwice();
+            awaitLine(WIPED, "this member is refilled");
+            writes = load.stop();
+        }
+        report(
+                "rejoined in %.0f s under %.0f writes a second, of which %d failed"
+                        .formatted(
+                                writes.seconds(),
+                                writes.operations() / writes.seconds(),
+                                writes.failures()));
+
+        List<Integer> hashes = hashes();
+        report("hashes " + hashes);
+        assertThat(hashes).containsOnly(hashes.getFirst());
+        assertThat(Files.readString(log(WIPED))).containsOnlyOnce("continuing from a checkpoint");
+        // A small value is in the state up to three times.
+        long written = 3 * (writes.operations() + writes.failures()) * WRITTEN_VALUE_BYTES;
+        assertThat(down.passedBytes() - written)
+                .as("bytes of a copy that resumes")
+                .isLessThan(STATE_BYTES * 11 / 10);
+    }
+
+    private void cutTwice() throws Exception {
+        await("a third is copied", () -> down.passedBytes() > STATE_BYTES / 3);
+        long failures = countLines(WIPED, "fetching a checkpoint failed");
+        List.of(down, up).forEach(Link::cut);
+        await(
+                "the silence is noticed",
+                () -> countLines(WIPED, "fetching a checkpoint failed") > failures);
+        List.of(down, up).forEach(Link::heal);
+        await("two thirds are copied", () -> down.passedBytes() > STATE_BYTES * 2 / 3);
+        proxies.forEach(LinkProxy::closeConnections);
+    }
+
+    /// Without a cluster, which would write each value six times.
+    private Path fill() {
+        Path root = data.resolve("source");
+        var keys =
+                KeyGenerator.withDifferentValues(
+                        "cold/", (int) (STATE_BYTES / STORED_VALUE_BYTES), STORED_VALUE_BYTES);
+        try (var state = new Applier(root, RocksBackend::open, ApplyObserver.NONE)) {
+            apply(state, new RaiseFormat(StateFormat.SEPARATE_VALUES, List.of()));
+            for (int i = 0; i < keys.count(); i++) {
+                Bytes key = Bytes.wrap(keys.at(i).toByteArray());
+                apply(
+                        state,
+                        new Put(
+                                key,
+                                Bytes.wrap(keys.value(i).toByteArray()),
+                                0,
+                                false,
+                                false,
+                                false));
+            }
+        }
+        return new StateDirectory(root).current();
+    }
+
+    private static void apply(Applier state, Command command) {
+        long index = state.applied().index() + 1;
+        byte[] entry = EnvelopeCodec.encode(new Envelope(1, index, List.of(command)));
+        state.apply(new LogPosition(1, index), ByteBuffer.wrap(entry));
+    }
+
+    /// By hard links, and without the passes over all values that `snapshot restore` makes.
+    private void restoreAll(Path source) throws IOException {
+        try (Backend state = RocksBackend.open(source)) {
+            StateRestore.DEFAULT.run(state);
+            for (int member = 0; member < members.size(); member++) {
+                Path home = directory(member);
+                var start =
+                        (StoreSettings.Request.Start) StoreSettings.parse(flags(member), Map.of());
+                state.checkpoint(
+                        new StateDirectory(Files.createDirectories(home.resolve("state")))
+                                .current());
+                RatisNode.createEmpty(
+                        RatisSettingsFactory.of(start.settings(), home.resolve("raft")));
+                MemberDirectory.mark(home, start.settings());
+            }
+        }
+        DurableFiles.deleteTree(source);
+    }
+
+    private LinkProxy.Route route(int clientPort, int server) {
+        if (server == WIPED) {
+            return new LinkProxy.Route(down, up);
+        }
+        LongStream wiped = Stream.ofNullable(processes.get(WIPED)).mapToLong(ServerProcess::pid);
+        return SocketOwner.find(clientPort, proxies.get(server).port(), wiped).isPresent()
+                ? new LinkProxy.Route(up, down)
+                : new LinkProxy.Route(new Link(), new Link());
+    }
+
+    private void start(int member, String clusterState) throws IOException {
+        var program = ServerProgram.lemeOf(SourceTree.path("leme"), List.of());
+        var command = new ArrayList<>(program.commandWithLibrariesIn(data.resolve("lib" + member)));
+        command.addAll(flags(member));
+        command.add("--initial-cluster-state=" + clusterState);
+        processes.put(member, ServerProcess.start(command, log(member)));
+    }
+
+    private List<String> flags(int member) {
+        var flags = new ArrayList<>(members.get(member).identityFlags(members, directory(member)));
+        flags.addAll(members.get(member).listenerFlags());
+        return flags;
+    }
+
+    /// Each member first reads linearizably, so that it has the revision of the first.
+    private List<Integer> hashes() throws Exception {
+        var read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
+        try (var all = connect(members.size())) {
+            long revision = Long.MAX_VALUE;
+            List<Future<HashKVResponse>> answers = new ArrayList<>();
+            for (int member = 0; member < all.size(); member++) {
+                var header =
+                        KVGrpc.newBlockingStub(all.get(member))
+                                .withWaitForReady()
+                                .range(read)
+                                .getHeader();
+                revision = Math.min(revision, header.getRevision());
+                answers.add(
+                        MaintenanceGrpc.newFutureStub(all.get(member))
+                                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build()));
+            }
+            List<Integer> hashes = new ArrayList<>();
+            for (Future<HashKVResponse> answer : answers) {
+                hashes.add(answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).getHash());
+            }
+            return hashes;
+        }
+    }
+
+    private Connections connect(int count) {
+        List<URI> urls = members.stream().map(MemberAddress::clientUrl).toList();
+        return Connections.open(Target.plain(urls), count);
+    }
+
+    private void awaitLine(int member, String text) throws Exception {
+        await(members.get(member).name() + ": " + text, () -> countLines(member, text) > 0);
+    }
+
+    private long countLines(int member, String text) throws IOException {
+        assertThat(processes.values())
+                .as("members, which log to %s", logs)
+                .allMatch(ServerProcess::isAlive);
+        return Files.readAllLines(log(member)).stream().filter(line -> line.contains(text)).count();
+    }
+
+    private void await(String what, Polling.Condition<IOException> condition) throws Exception {
+        assertThat(Polling.until(PATIENCE, condition)).as(what).isTrue();
+        report(what);
+    }
+
+    /// Also to a file, because the output of a test that passes is not shown.
+    private void report(String what) throws IOException {
+        String line =
+                "%4.0f s, %5d MB over the link: %s%n"
+                        .formatted(
+                                (System.nanoTime() - beganNanos) / 1e9,
+                                down.passedBytes() / 1_000_000,
+                                what);
+        System.out.print(line);
+        Files.writeString(
+                logs.resolve("report.txt"),
+                line,
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
+    }
+
+    private Path directory(int member) {
+        return data.resolve(members.get(member).name());
+    }
+
+    private Path log(int member) {
+        return logs.resolve(members.get(member).name() + ".log");
+    }
+}

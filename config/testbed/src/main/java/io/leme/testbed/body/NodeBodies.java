@@ -1,0 +1,88 @@
+package io.leme.testbed.body;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// The bodies of the requests about a node, as its kubelet and the scheduler send them.
+public final class NodeBodies {
+    private static final int IMAGES = 25;
+    private static final List<String> CONDITIONS =
+            List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
+
+    private NodeBodies() {}
+
+    public static byte[] node(String name, Instant now) {
+        String conditions = join(CONDITIONS.stream().map(type -> condition(type, now)));
+        String images = join(IntStream.range(0, IMAGES).mapToObj(NodeBodies::image));
+        String resources = "{\"cpu\":\"16\",\"memory\":\"64Gi\",\"pods\":\"110\"}";
+        return ProtobufBodies.of(
+                """
+                {"apiVersion":"v1","kind":"Node","metadata":{"name":"%1$s","labels":{\
+                "kubernetes.io/hostname":"%1$s","kubernetes.io/os":"linux",\
+                "kubernetes.io/arch":"amd64"}},"status":{"capacity":%2$s,"allocatable":%2$s,\
+                "conditions":[%3$s],"addresses":[{"type":"Hostname","address":"%1$s"}],\
+                "nodeInfo":{"machineID":"%1$s","operatingSystem":"linux",\
+                "architecture":"amd64"},"images":[%4$s]}}\
+                """
+                        .formatted(name, resources, conditions, images));
+    }
+
+    private static String condition(String type, Instant now) {
+        return """
+        {"type":"%1$s","status":"%2$s","lastHeartbeatTime":"%3$s","lastTransitionTime":"%3$s",\
+        "reason":"Kubelet%1$s"}\
+        """
+                .formatted(type, type.equals("Ready") ? "True" : "False", now);
+    }
+
+    private static String image(int number) {
+        return """
+        {"names":["registry.example.com/image-%1$d@sha256:%1$064x",\
+        "registry.example.com/image-%1$d:1.0"],"sizeBytes":100000000}\
+        """
+                .formatted(number);
+    }
+
+    /// The patch of a node's status in which nothing but the time has changed.
+    public static byte[] heartbeat(Instant now) {
+        String order = join(CONDITIONS.stream().map("{\"type\":\"%s\"}"::formatted));
+        String conditions =
+                join(
+                        CONDITIONS.stream()
+                                .map(type ->
+                                        "{\"type\":\"%s\",\"lastHeartbeatTime\":\"%s\"}"
+                                                .formatted(type, now)));
+        return "{\"status\":{\"$setElementOrder/conditions\":[%s],\"conditions\":[%s]}}"
+                .formatted(order, conditions)
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /// @param version of the lease to renew; empty to create it
+    public static byte[] lease(String node, String nodeUid, String version, Instant now) {
+        return ProtobufBodies.of(
+                """
+                {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s",\
+                "resourceVersion":"%3$s","ownerReferences":[{"apiVersion":"v1","kind":"Node",\
+                "name":"%1$s","uid":"%2$s"}]},"spec":{"holderIdentity":"%1$s",\
+                "leaseDurationSeconds":40,"renewTime":"%4$s"}}\
+                """
+                        .formatted(node, nodeUid, version, RequestBodies.MICRO_TIME.format(now)));
+    }
+
+    public static byte[] binding(String pod, String node) {
+        return ProtobufBodies.of(
+                """
+                {"apiVersion":"v1","kind":"Binding","metadata":{"name":"%s"},\
+                "target":{"kind":"Node","name":"%s"}}\
+                """
+                        .formatted(pod, node));
+    }
+
+    private static String join(Stream<String> elements) {
+        return elements.collect(Collectors.joining(","));
+    }
+}

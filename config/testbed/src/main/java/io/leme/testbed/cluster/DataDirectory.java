@@ -1,0 +1,60 @@
+package io.leme.testbed.cluster;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/// A temporary directory for the data of servers. Closing it deletes it.
+public record DataDirectory(Path path) implements AutoCloseable {
+
+    /// Creates an empty directory below `parent`, and `parent` if it does not exist.
+    public static DataDirectory create(Path parent) throws IOException {
+        Files.createDirectories(parent);
+        return new DataDirectory(Files.createTempDirectory(parent, "leme-bench-").toAbsolutePath());
+    }
+
+    /// The size of all files in the directory. Files that are deleted meanwhile may be counted.
+    public static long bytes(Path directory) {
+        File[] entries = directory.toFile().listFiles();
+        return entries == null
+                ? directory.toFile().length()
+                : Stream.of(entries).mapToLong(each -> bytes(each.toPath())).sum();
+    }
+
+    /// Deletes a file or a directory with its content, if it exists.
+    public static void delete(Path root) {
+        if (!Files.exists(root)) {
+            return;
+        }
+        try (Stream<Path> paths = Files.walk(root)) {
+            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
+                Files.delete(path);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot delete " + root, e);
+        }
+    }
+
+    /// Copies the files `*.log` to a directory, which it creates and returns.
+    public Path copyLogsTo(Path kept) throws IOException {
+        Files.createDirectories(kept);
+        try (DirectoryStream<Path> logs = Files.newDirectoryStream(path, "*.log")) {
+            for (Path log : logs) {
+                Files.copy(
+                        log, kept.resolve(log.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            }
+        }
+        return kept;
+    }
+
+    @Override
+    public void close() {
+        delete(path);
+    }
+}

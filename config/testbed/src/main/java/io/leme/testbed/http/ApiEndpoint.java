@@ -1,0 +1,123 @@
+package io.leme.testbed.http;
+
+import io.leme.common.pem.PemFile;
+import io.leme.common.tls.Identity;
+import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.kubeconfig.ClientKubeconfig;
+import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.pki.IdentityFiles;
+import io.leme.testbed.load.Target;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+
+/// Address of an API server, and the credentials of a client.
+///
+/// @param name of the cluster, in the kubeconfig
+/// @param url begins with `https`; its path precedes that of each request
+/// @param authorization the value of that header; empty for none
+public record ApiEndpoint(
+        String name, URI url, ServerTrust trust, Optional<Identity> client, String authorization) {
+    private static final int DEFAULT_PORT = 443;
+
+    /// @param authorities absent if the server is not verified; an empty list for the system's
+    /// @param serverName expected in the certificate; empty for the host of the URL
+    public record ServerTrust(Optional<List<X509Certificate>> authorities, String serverName) {}
+
+    public ApiEndpoint {
+        if (!"https".equals(url.getScheme()) || url.getHost() == null) {
+            throw new IllegalArgumentException("an API server has an https URL, not " + url);
+        }
+    }
+
+    /// Reads the current context of a kubeconfig.
+    public static ApiEndpoint read(Path kubeconfig) throws IOException {
+        try {
+            var config = ClientKubeconfig.read(List.of(kubeconfig), "");
+            for (String other : List.of("exec", "auth-provider", "username")) {
+                if (config.userHas(other)) {
+                    throw new IllegalArgumentException("use a certificate or token, not " + other);
+                }
+            }
+            var cluster = config.cluster();
+            var user = config.credentials(Optional.empty());
+            if (user.identity().get().isEmpty()
+                    && (config.userHas("client-key") || config.userHas("client-key-data"))) {
+                throw new IllegalArgumentException("a client key needs its certificate");
+            }
+            return new ApiEndpoint(
+                    config.clusterName(),
+                    URI.create(cluster.server().toString()),
+                    new ServerTrust(cluster.authorities(), cluster.serverName()),
+                    user.identity().get(),
+                    user.authorization().value());
+        } catch (ConfigFileException invalid) {
+            throw new IOException(invalid.getMessage(), invalid);
+        } catch (IllegalArgumentException invalid) {
+            throw new IOException(kubeconfig + ": " + invalid.getMessage(), invalid);
+        }
+    }
+
+    /// An endpoint without credentials.
+    public static ApiEndpoint anonymous(URI url, Path authority) throws IOException {
+        var trust = new ServerTrust(Optional.of(new PemFile(authority).certificates()), "");
+        return new ApiEndpoint(url.getHost(), url, trust, Optional.empty(), "");
+    }
+
+    /// An endpoint with the client certificate of the files, if they have one.
+    public static ApiEndpoint of(URI url, Target.Tls files) throws IOException {
+        Optional<Identity> client =
+                files.certificate()
+                        .map(certificate ->
+                                new IdentityFiles(certificate, files.key().orElseThrow()).read());
+        return new ApiEndpoint(
+                url.getHost(), url, anonymous(url, files.trustedCa()).trust, client, "");
+    }
+
+    public ApiEndpoint named(String otherName) {
+        return new ApiEndpoint(otherName, url, trust, client, authorization);
+    }
+
+    /// Opens one HTTP/2 connection.
+    public HttpConnections connect() throws IOException, InterruptedException {
+        return new HttpConnector(this, HttpProtocol.HTTP_2).open(1, 1);
+    }
+
+    /// Creates a client of the JDK, which can cancel one request of a connection when it times out.
+    public HttpClient jdkClient(Optional<Identity> identity) throws IOException {
+        try {
+            return HttpClient.newBuilder()
+                    .proxy(HttpClient.Builder.NO_PROXY)
+                    .sslContext(ClientTls.of(trust.authorities(), identity))
+                    .build();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /// Without the brackets of an IPv6 address.
+    String host() {
+        return url.getHost().replace("[", "").replace("]", "");
+    }
+
+    String serverName() {
+        return trust.serverName().isEmpty() ? host() : trust.serverName();
+    }
+
+    int port() {
+        return url.getPort() < 0 ? DEFAULT_PORT : url.getPort();
+    }
+
+    /// Path of a request, behind that of the URL.
+    String path(String path) {
+        String prefix = url.getRawPath();
+        return prefix.endsWith("/")
+                ? prefix.substring(0, prefix.length() - 1) + path
+                : prefix + path;
+    }
+}

@@ -1,0 +1,90 @@
+package io.leme.testbed.http;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpMethod;
+
+/// A request before it is encoded. It can be sent many times.
+///
+/// @param path with the query
+/// @param body empty for none; not copied
+/// @param complete false if only the first half of the body is ever sent
+@SuppressWarnings("ArrayRecordComponent")
+public record OutgoingRequest(
+        HttpMethod method,
+        String path,
+        byte[] body,
+        String contentType,
+        String accept,
+        boolean complete) {
+    static final String CONTENT_TYPE = "application/json";
+    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    private static final String PROTOBUF_OR_JSON = PROTOBUF + "," + CONTENT_TYPE;
+    static final String USER_AGENT = "leme-bench";
+    private static final byte[] NO_BODY = {};
+
+    public static OutgoingRequest of(HttpMethod method, String path) {
+        return of(method, path, NO_BODY);
+    }
+
+    public static OutgoingRequest of(HttpMethod method, String path, byte[] json) {
+        return new OutgoingRequest(method, path, json, CONTENT_TYPE, CONTENT_TYPE, true);
+    }
+
+    public static OutgoingRequest get(String path) {
+        return of(HttpMethod.GET, path);
+    }
+
+    public static OutgoingRequest delete(String path) {
+        return of(HttpMethod.DELETE, path);
+    }
+
+    public static OutgoingRequest post(String path, String json) {
+        return of(HttpMethod.POST, path, json.getBytes(UTF_8));
+    }
+
+    public static OutgoingRequest patch(String path, String mediaType, String patch) {
+        return new OutgoingRequest(
+                HttpMethod.PATCH, path, patch.getBytes(UTF_8), mediaType, CONTENT_TYPE, true);
+    }
+
+    public static OutgoingRequest mergePatch(String path, String patch) {
+        return patch(path, "application/merge-patch+json", patch);
+    }
+
+    /// A request of client-go for a built-in kind: the response is in protobuf.
+    ///
+    /// @param body in protobuf; empty for none
+    public static OutgoingRequest protobuf(HttpMethod method, String path, byte[] body) {
+        return new OutgoingRequest(method, path, body, PROTOBUF, PROTOBUF_OR_JSON, true);
+    }
+
+    /// A patch whose response is in protobuf, if the kind has such a form.
+    public static OutgoingRequest protobufPatch(String path, String mediaType, byte[] patch) {
+        return new OutgoingRequest(
+                HttpMethod.PATCH, path, patch, mediaType, PROTOBUF_OR_JSON, true);
+    }
+
+    public static OutgoingRequest protobufGet(String path) {
+        return protobuf(HttpMethod.GET, path, NO_BODY);
+    }
+
+    public OutgoingRequest accepting(String mediaType) {
+        return new OutgoingRequest(method, path, body, contentType, mediaType, complete);
+    }
+
+    public OutgoingRequest stoppingHalfway() {
+        return new OutgoingRequest(method, path, body, contentType, accept, false);
+    }
+
+    boolean hasBody() {
+        return body.length > 0;
+    }
+
+    /// On the heap, so it needs no release.
+    ByteBuf sentBody() {
+        return Unpooled.wrappedBuffer(body, 0, complete ? body.length : body.length / 2);
+    }
+}

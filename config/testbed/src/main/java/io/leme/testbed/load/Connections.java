@@ -1,0 +1,181 @@
+package io.leme.testbed.load;
+
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
+import io.grpc.ConnectivityState;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.leme.common.pem.PemFile;
+import io.leme.common.tls.Identity;
+import io.leme.common.tls.IdentityKeyManager;
+import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/// A fixed number of gRPC connections, assigned to the endpoints in turn. Callbacks run on the
+/// event loop of the connection; there are as many event loops as processors.
+public final class Connections implements AutoCloseable {
+    private static final int MAX_RESPONSE_BYTES = Integer.MAX_VALUE;
+
+    private final Target target;
+    private final EventLoopGroup loops;
+    private final List<ManagedChannel> channels;
+
+    private Connections(Target target, EventLoopGroup loops, List<ManagedChannel> channels) {
+        this.target = target;
+        this.loops = loops;
+        this.channels = List.copyOf(channels);
+    }
+
+    public static Connections open(Target target, int count) {
+        EventLoopGroup loops =
+                new MultiThreadIoEventLoopGroup(
+                        Math.min(count, Runtime.getRuntime().availableProcessors()),
+                        new DefaultThreadFactory("bench-loop", true),
+                        NioIoHandler.newFactory());
+        List<ManagedChannel> channels = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            channels.add(channel(endpoint(target, i), target, loops));
+        }
+        return new Connections(target, loops, channels);
+    }
+
+    /// The number of endpoints that have a connection.
+    int servers() {
+        return Math.min(channels.size(), target.endpoints().size());
+    }
+
+    private static URI endpoint(Target target, int number) {
+        return target.endpoints().get(number % target.endpoints().size());
+    }
+
+    private static ManagedChannel channel(URI endpoint, Target target, EventLoopGroup loops) {
+        NettyChannelBuilder builder =
+                NettyChannelBuilder.forAddress(endpoint.getHost(), endpoint.getPort())
+                        .channelType(NioSocketChannel.class)
+                        .eventLoopGroup(loops)
+                        .directExecutor()
+                        .disableRetry()
+                        .maxInboundMessageSize(MAX_RESPONSE_BYTES);
+        return tls(endpoint, target)
+                .map(builder::sslContext)
+                .orElseGet(builder::usePlaintext)
+                .build();
+    }
+
+    private static Optional<SslContext> tls(URI endpoint, Target target) {
+        if (!"https".equals(endpoint.getScheme())) {
+            return Optional.empty();
+        }
+        SslContextBuilder tls = GrpcSslContexts.forClient();
+        try {
+            if (target.tls().isPresent()) {
+                addFiles(tls, target.tls().get());
+            }
+            return Optional.of(tls.build());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the TLS files cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private static void addFiles(SslContextBuilder tls, Target.Tls files) throws IOException {
+        tls.trustManager(new PemFile(files.trustedCa()).certificates());
+        if (files.certificate().isPresent() && files.key().isPresent()) {
+            var identity =
+                    new Identity(
+                            new PemFile(files.certificate().get()).certificates(),
+                            new PemFile(files.key().get()).privateKey());
+            if (!identity.isPair()) {
+                throw new IOException(
+                        files.key().get() + " is not the key of " + files.certificate().get());
+            }
+            tls.keyManager(new IdentityKeyManager(identity));
+        }
+    }
+
+    /// The endpoint of the connection with this number.
+    public URI endpoint(int number) {
+        return endpoint(target, number);
+    }
+
+    /// The TLS settings for that endpoint; empty for plaintext.
+    public Optional<SslContext> tls(int number) {
+        return tls(endpoint(number), target);
+    }
+
+    public EventLoopGroup eventLoops() {
+        return loops;
+    }
+
+    public int size() {
+        return channels.size();
+    }
+
+    public Channel get(long number) {
+        return channels.get((int) (number % channels.size()));
+    }
+
+    /// Blocking calls on the first connection.
+    public KVGrpc.KVBlockingStub kv(Duration timeout) {
+        return KVGrpc.newBlockingStub(get(0)).withDeadlineAfter(timeout);
+    }
+
+    /// Returns when the first member has physically deleted the compacted revisions.
+    public void compact(long revision, Duration timeout) {
+        var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
+        var _ = kv(timeout).compact(request.build());
+    }
+
+    /// The revision of the store, from a linearizable read on the first connection.
+    public long revision(Duration timeout) {
+        var any = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
+        return kv(timeout).range(any).getHeader().getRevision();
+    }
+
+    /// The first established connection from `number` on, in turn, or `number` if there is none.
+    /// Connections that are not established are asked to connect.
+    int firstEstablished(int number) {
+        for (int i = 0; i < channels.size(); i++) {
+            int next = (number + i) % channels.size();
+            if (channels.get(next).getState(true) == ConnectivityState.READY) {
+                return next;
+            }
+        }
+        return number;
+    }
+
+    /// Connects at once to restarted servers, because gRPC's backoff grows.
+    public void reconnect() {
+        channels.forEach(ManagedChannel::resetConnectBackoff);
+    }
+
+    @Override
+    public void close() {
+        channels.forEach(ManagedChannel::shutdownNow);
+        for (ManagedChannel channel : channels) {
+            try {
+                channel.awaitTermination(2, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        var _ = loops.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,47 @@
+package io.leme.testbed.load;
+
+import java.util.Optional;
+import org.HdrHistogram.Histogram;
+
+/// Result of one run.
+///
+/// @param operations number that ended successfully within the measured time
+/// @param seconds the measured time
+/// @param failures number of failed requests
+public record Measurement(
+        long operations,
+        double seconds,
+        Histogram latencyNanos,
+        long failures,
+        Optional<String> firstFailure) {
+
+    /// A copy with one more failure.
+    public Measurement withFailure(String text) {
+        return new Measurement(
+                operations,
+                seconds,
+                latencyNanos,
+                failures + 1,
+                Optional.of(firstFailure.orElse(text)));
+    }
+
+    /// Both measurements as one.
+    public Measurement plus(Measurement other) {
+        Histogram both = latencyNanos.copy();
+        both.add(other.latencyNanos);
+        return new Measurement(
+                operations + other.operations,
+                seconds + other.seconds,
+                both,
+                failures + other.failures,
+                firstFailure.or(other::firstFailure));
+    }
+
+    public double perSecond() {
+        return operations / seconds;
+    }
+
+    public double latencyMillis(double percentile) {
+        return latencyNanos.getValueAtPercentile(percentile) / 1e6;
+    }
+}

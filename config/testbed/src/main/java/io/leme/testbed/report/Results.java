@@ -1,0 +1,64 @@
+package io.leme.testbed.report;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/// All samples of a comparison, and the problems because of which samples are missing. The first
+/// server is the one that the others are compared with.
+public record Results(String machine, List<Sample> samples, List<String> problems) {
+    public Results {
+        samples = List.copyOf(samples);
+        problems = List.copyOf(problems);
+    }
+
+    public List<String> scenarios() {
+        return samples.stream().map(Sample::scenario).distinct().toList();
+    }
+
+    public List<String> servers() {
+        return samples.stream().map(Sample::server).distinct().toList();
+    }
+
+    /// The servers with samples of one scenario, in the order of [#servers].
+    public List<String> servers(String scenario) {
+        return servers().stream().filter(name -> !of(scenario, name).isEmpty()).toList();
+    }
+
+    /// The figures of a scenario, in the order of their declaration.
+    public List<Figure> figures(String scenario) {
+        return Arrays.stream(Figure.values())
+                .filter(figure ->
+                        samples.stream()
+                                .filter(sample -> sample.scenario().equals(scenario))
+                                .anyMatch(sample -> sample.figures().containsKey(figure)))
+                .toList();
+    }
+
+    public List<Sample> of(String scenario, String server) {
+        return samples.stream()
+                .filter(sample -> sample.scenario().equals(scenario))
+                .filter(sample -> sample.server().equals(server))
+                .toList();
+    }
+
+    /// The median of `server` divided by the median of `other`.
+    public double ratio(Figure figure, String scenario, String server, String other) {
+        return figure.over(of(scenario, server)).median()
+                / figure.over(of(scenario, other)).median();
+    }
+
+    public Optional<String> failures(String scenario, String server) {
+        long failed =
+                of(scenario, server).stream().mapToLong(s -> s.measurement().failures()).sum();
+        if (failed == 0) {
+            return Optional.empty();
+        }
+        String first =
+                of(scenario, server).stream()
+                        .flatMap(sample -> sample.measurement().firstFailure().stream())
+                        .findFirst()
+                        .orElse("?");
+        return Optional.of(failed + " failed, first: " + first);
+    }
+}
