@@ -218,8 +218,6 @@ class GuidesTest {
         assertEventually(() -> run(curl).contains("Hello from web-"));
         run(shown("ClusterReset"), "kubectl get deployments").contains("No resources");
         run(shown("delete"), shown("annotate"));
-        // RealControllersTest runs Kubernetes' own programs.
-        omit("--secure-port");
     }
 
     /// Reads the commands of a page, and replaces its example machines, folders and times.
