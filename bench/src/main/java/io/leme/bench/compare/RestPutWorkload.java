@@ -1,11 +1,11 @@
 package io.leme.bench.compare;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_2;
+
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiEndpoint;
-import io.leme.testbed.http.HttpConnections;
-import io.leme.testbed.http.HttpConnector;
-import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.LoadDriver;
@@ -28,12 +28,11 @@ record RestPutWorkload(LocalCluster cluster, int connectionCount, KeyGenerator k
     public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
             throws IOException, InterruptedException {
         Target target = cluster.target();
-        List<HttpConnector> servers = new ArrayList<>();
+        List<ApiEndpoint> servers = new ArrayList<>();
         for (URI url : target.endpoints()) {
-            var endpoint = ApiEndpoint.of(url, target.tls().orElseThrow());
-            servers.add(new HttpConnector(endpoint, HttpProtocol.HTTP_2));
+            servers.add(ApiEndpoint.of(url, target.tls().orElseThrow()));
         }
-        try (HttpConnections connections = HttpConnector.open(servers, connectionCount, 1)) {
+        try (var connections = ApiCaller.open(servers, HTTP_2, connectionCount, 1)) {
             var puts = connections.load(cluster.hasGateway() ? rawPuts() : jsonPuts());
             return RunResult.of(new LoadDriver(puts, pace, phases).run(meter));
         }

@@ -1,5 +1,7 @@
 package io.leme.bench.cost;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_1_1;
+
 import io.grpc.Channel;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.ClusterLeader;
@@ -7,10 +9,8 @@ import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiEndpoint;
-import io.leme.testbed.http.HttpConnections;
-import io.leme.testbed.http.HttpConnector;
-import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
@@ -52,7 +52,7 @@ public final class CostRun {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     private final LocalCluster cluster;
-    private final List<HttpConnections> scrapers = new ArrayList<>();
+    private final List<ApiCaller> scrapers = new ArrayList<>();
     private final Path directory;
     private final int puts;
     private long sequence;
@@ -223,17 +223,15 @@ public final class CostRun {
     private void connect(Closer closer) throws IOException, InterruptedException {
         Path authority = cluster.target().tls().orElseThrow().trustedCa();
         for (URI member : cluster.target().endpoints()) {
-            var connector =
-                    new HttpConnector(
-                            ApiEndpoint.anonymous(member, authority), HttpProtocol.HTTP_1_1);
-            scrapers.add(closer.add(connector.open(1, 1).reconnecting(connector)));
+            var anonymous = ApiEndpoint.anonymous(member, authority);
+            scrapers.add(closer.add(anonymous.connect(HTTP_1_1, 1, 1).reconnecting()));
         }
     }
 
     private List<String> scrape() throws IOException, InterruptedException {
         List<String> pages = new ArrayList<>();
-        for (HttpConnections member : scrapers) {
-            pages.add(member.call(OutgoingRequest.get("/metrics").accepting("*/*")).await(200));
+        for (ApiCaller member : scrapers) {
+            pages.add(member.call(OutgoingRequest.get("/metrics").accepting("*/*"), 200).text());
         }
         return pages;
     }

@@ -1,5 +1,7 @@
 package io.leme.bench.history;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_2;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.leme.bench.gateway.BenchNamespace;
 import io.leme.client.LemeClient;
@@ -7,6 +9,7 @@ import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,7 +62,7 @@ public record HistoryDirectory(Path root, List<String> javaOptions) {
         List<PodTemplate> templates = new ArrayList<>();
         int deployments = Math.ceilDiv(plan.pods(), PODS_PER_DEPLOYMENT);
         try (LocalApiServer server = start();
-                HttpConnections api = server.endpoint().connect()) {
+                HttpConnections api = new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
             while (templates.size() < deployments) {
                 BenchNamespace namespace = BenchNamespace.create(api);
                 for (int i = 0;

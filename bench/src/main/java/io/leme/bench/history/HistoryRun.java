@@ -1,8 +1,11 @@
 package io.leme.bench.history;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_2;
+
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
 import io.leme.testbed.report.Spread;
 import java.io.IOException;
 import java.util.SplittableRandom;
@@ -37,7 +40,7 @@ public record HistoryRun(int warmUpRounds, int rounds) {
         double[] past = new double[rounds];
         double[] log = new double[rounds];
         try (LocalApiServer server = directory.start();
-                HttpConnections api = server.endpoint().connect()) {
+                HttpConnections api = new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
             var reads = new HistoryReads(api, history.plan().pods());
             for (int round = -warmUpRounds; round < rounds; round++) {
                 // The first round that counts overwrites those of the warm-up.

@@ -9,7 +9,6 @@ import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
 
 /// A user of the gateway with a namespace, and one connection for requests that have to succeed.
 ///
@@ -49,15 +48,7 @@ final class ApiUser implements AutoCloseable {
                             namespace.serviceAccounts() + "/default/token",
                             "{\"spec\":{\"expirationSeconds\":2592000}}");
             String token = asAdmin.call(request).json(201).at("/status/token").asText();
-            var user =
-                    new ApiUser(
-                            new ApiEndpoint(
-                                    admin.name(),
-                                    admin.url(),
-                                    admin.trust(),
-                                    Optional.empty(),
-                                    "Bearer " + token),
-                            namespace);
+            var user = new ApiUser(admin.withToken(token), namespace);
             user.repeatWhile(403, OutgoingRequest.get(namespace.configMaps()));
             return user;
         }

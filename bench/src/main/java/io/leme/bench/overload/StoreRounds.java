@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
@@ -50,7 +51,7 @@ record StoreRounds(LocalApiServer server) {
                         "{\"key\":\"%s\",\"range_end\":\"%s\"}"
                                 .formatted(base64("/range/"), base64("/range0")));
         ApiEndpoint admin = server.endpoint();
-        var json = new ApiEndpoint("store", url(), admin.trust(), admin.client(), "");
+        var json = new ApiEndpoint("store", url(), admin.trust(), admin.client(), Map.of());
         return (_, outcomes) -> {
             try (var connections = ApiUser.connect(json, HttpProtocol.HTTP_1_1, 1)) {
                 RequestBatch.start(connections, 1, _ -> range, outcomes).await();

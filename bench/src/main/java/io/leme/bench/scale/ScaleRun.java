@@ -1,8 +1,11 @@
 package io.leme.bench.scale;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_2;
+
 import io.leme.testbed.cluster.ApiServer;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
 import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -63,7 +66,7 @@ public final class ScaleRun {
     }
 
     private PodSlots prepare() throws IOException, InterruptedException {
-        try (HttpConnections admin = server.endpoint().connect()) {
+        try (HttpConnections admin = new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
             for (String path : List.of(KubeletClient.NODES, ControlPlaneClients.PODS)) {
                 if (!admin.call(OutgoingRequest.get(path + "?limit=1"))
                         .json(200)
@@ -110,7 +113,8 @@ public final class ScaleRun {
         found.measure("stop, s", (starting - stopping) / 1e9);
         try {
             own.restart();
-            try (HttpConnections admin = own.awaitReady().endpoint().connect()) {
+            try (HttpConnections admin =
+                    new HttpConnector(own.awaitReady().endpoint(), HTTP_2).open(1, 1)) {
                 admin.awaitStatus(OutgoingRequest.get("/readyz"), READY_WITHIN, 200, 429, 500, 503);
             }
         } catch (IOException e) {

@@ -1,5 +1,6 @@
 package io.leme.bench.gateway;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
@@ -10,6 +11,7 @@ import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.ServerSource;
 import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.HttpConnector;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.report.Figure;
@@ -161,7 +163,8 @@ class GatewayRunTest {
     }
 
     private static String get(ApiServer server, String path) throws Exception {
-        try (HttpConnections connections = server.endpoint().connect()) {
+        try (HttpConnections connections =
+                new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
             return connections.call(OutgoingRequest.get(path)).await(200);
         }
     }

@@ -2,8 +2,6 @@ package io.leme.testbed.cluster;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.http.ApiEndpoint;
-import io.leme.testbed.http.HttpConnector;
-import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.report.Figure;
 import java.io.IOException;
@@ -38,8 +36,7 @@ public record ExternalApiServer(
     /// is ready. The server consists of the command's process and its descendants.
     static ExternalApiServer start(String command, ApiEndpoint endpoint, Path parent)
             throws IOException, InterruptedException {
-        var connector = new HttpConnector(endpoint, HttpProtocol.HTTP_1_1);
-        if (connector.isServerReady()) {
+        if (endpoint.isReady()) {
             throw new IOException("a server is already running at " + endpoint.url());
         }
         return Startup.run(closer -> {
@@ -49,7 +46,7 @@ public record ExternalApiServer(
                     List.of("sh", "-c", "cd \"$1\" && eval \"$2\"", "sh", data.toString(), command);
             var shell = ServerProcess.start(words, data.resolve("command.log"));
             closer.add("command", () -> stop(shell));
-            shell.awaitReady("'" + command + "'", Polling.NORMAL, connector::isServerReady);
+            shell.awaitReady("'" + command + "'", Polling.NORMAL, endpoint::isReady);
             List<Long> ids = new ArrayList<>(List.of(shell.pid()));
             shell.process().descendants().forEach(each -> ids.add(each.pid()));
             return new ExternalApiServer(

@@ -4,7 +4,7 @@ import io.grpc.StatusRuntimeException;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
-import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Polling;
@@ -50,7 +50,7 @@ record KeysGateway(LocalApiServer server, Target target) {
                     closer.add(
                             LocalApiServer.gateway(
                                     home, store.endpoints(), port, javaOptions, flags));
-            try (HttpConnections administrator = server.awaitReady().endpoint().connect();
+            try (ApiCaller administrator = server.awaitReady().endpoint().connect();
                     var connections = Connections.open(target, 1)) {
                 administrator.awaitStatus(
                         OutgoingRequest.post(BINDINGS, EDITOR), TIMEOUT, 201, 404, 503);

@@ -7,22 +7,31 @@ import io.leme.gateway.kubeconfig.ClientKubeconfig;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.testbed.load.Target;
+import io.netty.handler.ssl.SslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Address of an API server, and the credentials of a client.
 ///
 /// @param name of the cluster, in the kubeconfig
 /// @param url begins with `https`; its path precedes that of each request
-/// @param authorization the value of that header; empty for none
+/// @param headers of each request, such as `authorization`, with names in lower case
 public record ApiEndpoint(
-        String name, URI url, ServerTrust trust, Optional<Identity> client, String authorization) {
+        String name,
+        URI url,
+        ServerTrust trust,
+        Optional<Identity> client,
+        Map<String, String> headers) {
     private static final int DEFAULT_PORT = 443;
 
     /// @param authorities absent if the server is not verified; an empty list for the system's
@@ -51,11 +60,12 @@ public record ApiEndpoint(
                 throw new IllegalArgumentException("a client key needs its certificate");
             }
             return new ApiEndpoint(
-                    config.clusterName(),
-                    URI.create(cluster.server().toString()),
-                    new ServerTrust(cluster.authorities(), cluster.serverName()),
-                    user.identity().get(),
-                    user.authorization().value());
+                            config.clusterName(),
+                            URI.create(cluster.server().toString()),
+                            new ServerTrust(cluster.authorities(), cluster.serverName()),
+                            user.identity().get(),
+                            Map.of())
+                    .with("authorization", user.authorization().value());
         } catch (ConfigFileException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
         } catch (IllegalArgumentException invalid) {
@@ -66,7 +76,7 @@ public record ApiEndpoint(
     /// An endpoint without credentials.
     public static ApiEndpoint anonymous(URI url, Path authority) throws IOException {
         var trust = new ServerTrust(Optional.of(new PemFile(authority).certificates()), "");
-        return new ApiEndpoint(url.getHost(), url, trust, Optional.empty(), "");
+        return new ApiEndpoint(url.getHost(), url, trust, Optional.empty(), Map.of());
     }
 
     /// An endpoint with the client certificate of the files, if they have one.
@@ -76,16 +86,57 @@ public record ApiEndpoint(
                         .map(certificate ->
                                 new IdentityFiles(certificate, files.key().orElseThrow()).read());
         return new ApiEndpoint(
-                url.getHost(), url, anonymous(url, files.trustedCa()).trust, client, "");
+                url.getHost(), url, anonymous(url, files.trustedCa()).trust, client, Map.of());
     }
 
     public ApiEndpoint named(String otherName) {
-        return new ApiEndpoint(otherName, url, trust, client, authorization);
+        return new ApiEndpoint(otherName, url, trust, client, headers);
+    }
+
+    /// The same server, for the user of a bearer token.
+    public ApiEndpoint withToken(String token) {
+        return new ApiEndpoint(
+                name, url, trust, Optional.empty(), Map.of("authorization", "Bearer " + token));
+    }
+
+    /// With one more header, unless its value is empty.
+    public ApiEndpoint with(String header, String value) {
+        Map<String, String> all = new HashMap<>(headers);
+        all.put(header, value);
+        return value.isEmpty() ? this : new ApiEndpoint(name, url, trust, client, Map.copyOf(all));
     }
 
     /// Opens one HTTP/2 connection.
-    public HttpConnections connect() throws IOException, InterruptedException {
-        return new HttpConnector(this, HttpProtocol.HTTP_2).open(1, 1);
+    public ApiCaller connect() throws IOException, InterruptedException {
+        return connect(HttpProtocol.HTTP_2, 1, 1);
+    }
+
+    /// @param slotsEach requests that a load has in flight on each connection
+    public ApiCaller connect(HttpProtocol protocol, int connections, int slotsEach)
+            throws IOException, InterruptedException {
+        return ApiCaller.open(List.of(this), protocol, connections, slotsEach);
+    }
+
+    /// Whether `/readyz` succeeds.
+    public boolean isReady() throws InterruptedException {
+        try (ApiCaller caller = connect(HttpProtocol.HTTP_1_1, 1, 1)) {
+            return caller.attempt(OutgoingRequest.get("/readyz"), ApiCaller.PATIENCE).succeeded();
+        } catch (IOException _) {
+            return false;
+        }
+    }
+
+    SslContext tls(HttpProtocol protocol) throws IOException {
+        var builder =
+                SslContextBuilder.forClient().applicationProtocolConfig(protocol.negotiation());
+        if (trust.authorities().isEmpty()) {
+            builder.trustManager(InsecureTrustManagerFactory.INSTANCE)
+                    .endpointIdentificationAlgorithm(null);
+        } else if (!trust.authorities().get().isEmpty()) {
+            builder.trustManager(trust.authorities().get());
+        }
+        client.ifPresent(own -> builder.keyManager(own.key(), own.chain()));
+        return builder.build();
     }
 
     /// Creates a client of the JDK, which can cancel one request of a connection when it times out.

@@ -46,9 +46,7 @@ public final class HttpConnector {
         this.protocol = protocol;
         this.tls = tls;
         this.headers = new HashMap<>(headers);
-        if (!endpoint.authorization().isEmpty()) {
-            this.headers.put("authorization", endpoint.authorization());
-        }
+        this.headers.putAll(endpoint.headers());
     }
 
     private static SslContext tlsContext(ApiEndpoint endpoint, HttpProtocol protocol)

@@ -228,7 +228,7 @@ public final class MessageScanner {
             case CONTINUE -> continueToken = takeText();
             default -> {
                 if (left == (parts[0] == Part.EVENTS ? Part.EVENT : Part.OBJECT)) {
-                    var head = new ObjectHead(eventType, name, uid, version);
+                    var head = new ObjectHead(eventType, name, uid, version, "");
                     eventType = name = uid = version = "";
                     found.accept(head);
                 }

@@ -75,8 +75,18 @@ public record OutgoingRequest(
         return new OutgoingRequest(method, path, body, contentType, mediaType, complete);
     }
 
+    /// With more parameters.
+    public OutgoingRequest withQuery(String query) {
+        String longer = path + (path.contains("?") ? "&" : "?") + query;
+        return new OutgoingRequest(method, longer, body, contentType, accept, complete);
+    }
+
     public OutgoingRequest stoppingHalfway() {
         return new OutgoingRequest(method, path, body, contentType, accept, false);
+    }
+
+    boolean prefersProtobuf() {
+        return accept.startsWith(PROTOBUF);
     }
 
     boolean hasBody() {

@@ -1,8 +1,8 @@
-/// Connections to an API server over TLS, with HTTP/1.1 or HTTP/2, for a client that a kubeconfig
+/// The client of an API server: TLS with HTTP/1.1 or HTTP/2, for a user that a kubeconfig
 /// describes.
 ///
-/// Requests are sent in *slots*, with one request in flight each. With HTTP/2, several slots may
-/// share a connection, as the requests of one Go client do.
+/// An [ApiCaller] sends single requests, [ApiLoad]s and [ApiWatch]es in *slots*. With HTTP/2,
+/// several slots may share a connection, as the requests of one Go client do.
 @NullMarked
 package io.leme.testbed.http;
 

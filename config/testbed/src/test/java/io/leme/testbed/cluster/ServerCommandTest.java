@@ -7,6 +7,7 @@ import io.leme.testbed.http.ApiEndpoint;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +25,7 @@ class ServerCommandTest {
                         URI.create("https://127.0.0.1:" + ServerPorts.next()),
                         new ApiEndpoint.ServerTrust(Optional.empty(), ""),
                         Optional.empty(),
-                        "");
+                        Map.of());
         var command =
                 new ServerSource.Shell(
                         "touch data; echo $((6 * 7)) is missing", endpoint, directory);

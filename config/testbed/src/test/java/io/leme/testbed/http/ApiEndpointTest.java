@@ -52,7 +52,7 @@ class ApiEndpointTest {
         assertThat(endpoint.path("/api")).isEqualTo("/prefix/api");
         assertThat(endpoint.trust())
                 .isEqualTo(new ApiEndpoint.ServerTrust(Optional.empty(), "kubernetes"));
-        assertThat(endpoint.authorization()).isEqualTo("Bearer token-b");
+        assertThat(endpoint.headers()).containsEntry("authorization", "Bearer token-b");
         assertThat(endpoint.client()).isEmpty();
     }
 
@@ -97,7 +97,7 @@ class ApiEndpointTest {
                                 .formatted(directory.resolve("a.key")));
 
         assertThat(endpoint.client()).contains(files.read());
-        assertThat(endpoint.authorization()).isEqualTo("Bearer from the file");
+        assertThat(endpoint.headers()).containsEntry("authorization", "Bearer from the file");
     }
 
     @ParameterizedTest

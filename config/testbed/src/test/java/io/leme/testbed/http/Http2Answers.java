@@ -26,6 +26,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 /// - `/client`: the subject of the client's certificate
 /// - `/large`: [#LARGE_BYTES] bytes
 /// - `/wait`: nothing, until the next request is answered
+/// - `/never`: nothing
 /// - `/reset`: the reset of the stream, after half of a response
 /// - `/close`: the end of the connection, after half of a response
 /// - others: method, path, credentials and body of the request
@@ -63,6 +64,7 @@ final class Http2Answers extends ChannelInboundHandlerAdapter {
             }
             case "/large" -> respond(context, stream, "x".repeat(LARGE_BYTES));
             case "/wait" -> waiting.add(stream);
+            case "/never" -> {}
             case "/reset" -> {
                 begin(context, stream);
                 var _ =

@@ -7,20 +7,22 @@ import io.leme.common.tls.Identity;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
-import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2Settings;
 import java.io.IOException;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.interfaces.ECPrivateKey;
 import java.time.Clock;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -35,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("server")
-class HttpConnectionsTest {
+class ApiCallerTest {
     /// The number of requests that a connection of the server may have in flight.
     private static final int MAX_STREAMS = 2;
 
@@ -78,13 +80,10 @@ class HttpConnectionsTest {
                         anonymous.url().resolve("/prefix"),
                         anonymous.trust(),
                         Optional.empty(),
-                        "Bearer secret");
-        try (HttpConnections connections = open(endpoint, 1)) {
-            var response = new BlockingResponse();
-            byte[] body = "{}".getBytes(StandardCharsets.UTF_8);
-            connections.send(0, OutgoingRequest.of(HttpMethod.POST, "/pods", body), response);
-
-            assertThat(response.await(200)).isEqualTo("POST /prefix/pods Bearer secret {}");
+                        Map.of());
+        try (ApiCaller caller = endpoint.withToken("secret").connect()) {
+            assertThat(caller.call(OutgoingRequest.post("/pods", "{}"), 200).text())
+                    .isEqualTo("POST /prefix/pods Bearer secret {}");
         }
     }
 
@@ -111,8 +110,8 @@ class HttpConnectionsTest {
                         .formatted(server.endpoint().url());
         var endpoint = ApiEndpoint.read(Files.writeString(directory.resolve("config"), kubeconfig));
 
-        try (HttpConnections connections = open(endpoint, 1)) {
-            assertThat(get(connections, 0, "/client").await(200)).isEqualTo("CN=someone");
+        try (ApiCaller caller = open(endpoint, 1)) {
+            assertThat(get(caller, 0, "/client").await(200)).isEqualTo("CN=someone");
         }
     }
 
@@ -138,16 +137,16 @@ class HttpConnectionsTest {
 
     @Test
     void aResponseMayBeLargerThanTheWindow() throws Exception {
-        try (HttpConnections connections = open(server.endpoint(), 1)) {
-            assertThat(get(connections, 0, "/large").await(200)).hasSize(Http2Answers.LARGE_BYTES);
+        try (ApiCaller caller = open(server.endpoint(), 1)) {
+            assertThat(get(caller, 0, "/large").await(200)).hasSize(Http2Answers.LARGE_BYTES);
         }
     }
 
     @Test
     void slotsOfOneConnectionAreAnsweredInAnyOrder() throws Exception {
-        try (HttpConnections connections = open(server.endpoint(), 2)) {
-            BlockingResponse first = get(connections, 0, "/wait");
-            BlockingResponse second = get(connections, 1, "/next");
+        try (ApiCaller caller = open(server.endpoint(), 2)) {
+            SentRequest first = get(caller, 0, "/wait");
+            SentRequest second = get(caller, 1, "/next");
 
             assertThat(second.await(200)).startsWith("GET /next");
             assertThat(first.await(200)).isEqualTo("waited");
@@ -158,12 +157,12 @@ class HttpConnectionsTest {
     @Test
     void requestsAboveTheLimitOfTheServerWait() throws Exception {
         int slots = 4 * MAX_STREAMS;
-        try (HttpConnections connections = open(server.endpoint(), slots)) {
+        try (ApiCaller caller = open(server.endpoint(), slots)) {
             // The settings of the server have arrived with this response.
-            var _ = get(connections, 0, "/first").await(200);
-            BlockingResponse[] all = new BlockingResponse[slots];
+            var _ = get(caller, 0, "/first").await(200);
+            SentRequest[] all = new SentRequest[slots];
             for (int slot = 0; slot < slots; slot++) {
-                all[slot] = get(connections, slot, "/" + slot);
+                all[slot] = get(caller, slot, "/" + slot);
             }
             for (int slot = 0; slot < slots; slot++) {
                 assertThat(all[slot].await(200)).startsWith("GET /" + slot);
@@ -172,34 +171,49 @@ class HttpConnectionsTest {
     }
 
     @Test
+    void aRequestThatTimesOutFreesItsStream() throws Exception {
+        try (ApiCaller caller = server.endpoint().connect()) {
+            var _ = get(caller, 0, "/first").await(200);
+            for (int i = 0; i <= MAX_STREAMS; i++) {
+                ApiResponse late =
+                        caller.attempt(OutgoingRequest.get("/never"), Duration.ofMillis(20));
+                assertThat(late.status()).isZero();
+                assertThat(late.toString()).contains("stopped waiting");
+            }
+
+            assertThat(get(caller, 0, "/next").await(200)).startsWith("GET /next");
+            assertThat(accepted).hasValue(1);
+        }
+    }
+
+    @Test
     void aResetFailsOneRequest() throws Exception {
-        try (HttpConnections connections = open(server.endpoint(), 1)) {
-            assertThatThrownBy(() -> get(connections, 0, "/reset").await(200))
+        try (ApiCaller caller = open(server.endpoint(), 1)) {
+            assertThatThrownBy(() -> get(caller, 0, "/reset").await(200))
                     .hasRootCauseMessage("the server reset the stream: INTERNAL_ERROR");
 
-            assertThat(get(connections, 0, "/next").await(200)).startsWith("GET /next");
+            assertThat(get(caller, 0, "/next").await(200)).startsWith("GET /next");
         }
     }
 
     @Test
     void theEndOfTheConnectionFailsItsRequests() throws Exception {
-        try (HttpConnections connections = open(server.endpoint(), 1)) {
-            assertThatThrownBy(() -> get(connections, 0, "/close").await(200))
+        try (ApiCaller caller = open(server.endpoint(), 1)) {
+            assertThatThrownBy(() -> get(caller, 0, "/close").await(200))
                     .hasRootCauseMessage("the connection was closed");
-            assertThatThrownBy(() -> get(connections, 0, "/next").await(200))
+            assertThatThrownBy(() -> get(caller, 0, "/next").await(200))
                     .hasMessageContainingAll("no response", "closed");
         }
     }
 
     @Test
     void aClosedConnectionIsReplacedOnceForAllItsSlots() throws Exception {
-        var connector = new HttpConnector(server.endpoint(), HttpProtocol.HTTP_2);
-        try (HttpConnections connections = connector.open(1, 2).reconnecting(connector)) {
+        try (ApiCaller caller = open(server.endpoint(), 2).reconnecting()) {
             for (int closes = 1; closes <= 2; closes++) {
-                assertThatThrownBy(() -> get(connections, 0, "/close").await(200))
+                assertThatThrownBy(() -> get(caller, 0, "/close").await(200))
                         .hasRootCauseMessage("the connection was closed");
-                BlockingResponse first = get(connections, 0, "/first");
-                BlockingResponse second = get(connections, 1, "/second");
+                SentRequest first = get(caller, 0, "/first");
+                SentRequest second = get(caller, 1, "/second");
 
                 assertThat(first.await(200)).startsWith("GET /first");
                 assertThat(second.await(200)).startsWith("GET /second");
@@ -221,7 +235,7 @@ class HttpConnectionsTest {
                             endpoint.url(),
                             server.endpoint().trust(),
                             Optional.empty(),
-                            "");
+                            Map.of());
 
             assertThatThrownBy(() -> open(mistaken, 1))
                     .isInstanceOf(IOException.class)
@@ -234,10 +248,9 @@ class HttpConnectionsTest {
         try (var old = http1Server()) {
             assertThatThrownBy(() -> open(old.endpoint(), 1)).isInstanceOf(IOException.class);
 
-            var connector = new HttpConnector(old.endpoint(), HttpProtocol.HTTP_1_1);
-            try (HttpConnections connections = connector.open(1, 1)) {
-                assertThat(get(connections, 0, "/a").await(200)).isEqualTo("GET /a ");
-                assertThat(get(connections, 0, "/b").await(200)).isEqualTo("GET /b ");
+            try (ApiCaller caller = old.endpoint().connect(HttpProtocol.HTTP_1_1, 1, 1)) {
+                assertThat(get(caller, 0, "/a").await(200)).isEqualTo("GET /a ");
+                assertThat(get(caller, 0, "/b").await(200)).isEqualTo("GET /b ");
             }
         }
     }
@@ -253,14 +266,20 @@ class HttpConnectionsTest {
                                 new Http1Answers()));
     }
 
-    private static HttpConnections open(ApiEndpoint endpoint, int slots)
+    private static ApiCaller open(ApiEndpoint endpoint, int slots)
             throws IOException, InterruptedException {
-        return new HttpConnector(endpoint, HttpProtocol.HTTP_2).open(1, slots);
+        return endpoint.connect(HttpProtocol.HTTP_2, 1, slots);
     }
 
-    private static BlockingResponse get(HttpConnections connections, int slot, String path) {
-        var response = new BlockingResponse();
-        connections.send(slot, OutgoingRequest.get(path), response);
-        return response;
+    private static SentRequest get(ApiCaller caller, int slot, String path) {
+        var response = new CompletableFuture<ApiResponse>();
+        caller.send(slot, OutgoingRequest.get(path), Integer.MAX_VALUE, response::complete);
+        return new SentRequest(response);
+    }
+
+    private record SentRequest(CompletableFuture<ApiResponse> response) {
+        String await(int code) throws Exception {
+            return response.get(1, TimeUnit.MINUTES).expect(code).text();
+        }
     }
 }

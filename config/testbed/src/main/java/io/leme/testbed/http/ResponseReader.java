@@ -1,0 +1,63 @@
+package io.leme.testbed.http;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/// Collects the beginning of one response, and reports its end once.
+///
+/// Threads: the event loop of its connection.
+sealed class ResponseReader permits WatchReader {
+    private final int keptBytes;
+    private final Consumer<ApiResponse> ended;
+    private final List<byte[]> kept = new ArrayList<>(1);
+    private int status;
+    private long bytes;
+    private boolean hasEnded;
+
+    ResponseReader(int keptBytes, Consumer<ApiResponse> ended) {
+        this.keptBytes = keptBytes;
+        this.ended = ended;
+    }
+
+    final void began(int code) {
+        status = code;
+    }
+
+    /// @param piece of the body, which is valid only during the call
+    void read(ByteBuf piece) {
+        int length = (int) Math.min(keptBytes - bytes, piece.readableBytes());
+        if (length > 0) {
+            kept.add(ByteBufUtil.getBytes(piece, piece.readerIndex(), length));
+        }
+        bytes += piece.readableBytes();
+    }
+
+    final void completed() {
+        ByteBuf body = Unpooled.wrappedBuffer(kept.toArray(byte[][]::new));
+        end(new ApiResponse(status, body, bytes, Optional.empty()));
+    }
+
+    final void failed(Throwable cause) {
+        end(new ApiResponse(0, Unpooled.EMPTY_BUFFER, bytes, Optional.of(cause)));
+    }
+
+    void end(ApiResponse response) {
+        if (!hasEnded) {
+            hasEnded = true;
+            ended.accept(response);
+        }
+    }
+
+    final int status() {
+        return status;
+    }
+
+    final boolean hasEnded() {
+        return hasEnded;
+    }
+}
