@@ -12,6 +12,11 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Threads: any.
 public final class RetiredKeys {
+    /// What the client of a refused write is told.
+    public static final String REFUSAL =
+            "the encryption key of this gateway has been retired by 'leme encryption rotate', so"
+                    + " nothing was written; try again, or see 'leme status'";
+
     /// The markers of all keys that were ever loaded, by the prefixes of their values.
     private final Map<String, String> markers = new ConcurrentHashMap<>();
 

@@ -6,6 +6,7 @@ import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.controller.QuotaFences;
 import io.leme.gateway.encryption.Encryption;
+import io.leme.gateway.encryption.RetiredKeys;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectStores;
 import io.leme.gateway.storage.StoredType;
@@ -171,7 +172,7 @@ final class ResourceStores implements ObjectStores {
                         ? store.expiring(storage.eventTtl(), storage.leaseReuse())
                         : store;
         if (storage.encryption().generated()) {
-            keys = new ValueGuardedKeySpace(keys, encryption::guardsOf);
+            keys = new ValueGuardedKeySpace(keys, encryption::guardsOf, RetiredKeys.REFUSAL);
         }
         return gate.equals(WorkGate.NONE) ? keys : new GatedKeySpace(keys, gate);
     }
