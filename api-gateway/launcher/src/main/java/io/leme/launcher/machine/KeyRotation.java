@@ -39,6 +39,8 @@ final class KeyRotation {
     /// Bounds a page to 32 MB.
     private static final int PAGE_KEYS = 32;
 
+    private static final int MAX_NAMED_SECRETS = 20;
+
     private final MachineContext context;
     private final LocalMachine local;
     private final LemeClient client;
@@ -50,6 +52,9 @@ final class KeyRotation {
     private String position = "";
 
     private long rewritten;
+
+    /// The first of the secrets that the rewrite could not read.
+    private final List<String> unreadable = new ArrayList<>();
 
     /// @param begin whether a rotation is to begin if none is under way
     record Request(boolean begin) {}
@@ -146,12 +151,27 @@ final class KeyRotation {
                     rewriting = now.id();
                     position = "";
                     rewritten = 0;
+                    unreadable.clear();
                 }
                 if (rewriteSome()) {
+                    requireAllRead();
                     old.removeIf(Entry.Key.class::isInstance);
                     publish(providers, Step.DONE);
                 }
             }
+        }
+    }
+
+    /// A secret that no key reads now may need an old one once it is mended.
+    private void requireAllRead() {
+        if (!unreadable.isEmpty()) {
+            rewriting = "";
+            throw Admissions.conflict(
+                    "the old keys are kept, because no key reads the secrets "
+                            + String.join(", ", unreadable)
+                            + (unreadable.size() == MAX_NAMED_SECRETS ? " (the log has all)" : "")
+                            + "; add their key to pki/encryption.yaml or delete them, and repeat"
+                            + " this command");
         }
     }
 
@@ -182,11 +202,15 @@ final class KeyRotation {
         }
     }
 
+    private String secrets() {
+        return context.settings().gateway().prefix() + "/secrets";
+    }
+
     /// Works on the store, so that no webhook or policy can keep a secret under its old key.
     ///
     /// @return whether the last secret is reached
     private boolean rewriteSome() {
-        String prefix = context.settings().gateway().prefix() + "/secrets";
+        String prefix = secrets();
         ValueTransformer keys = context.encryption().get().orElseThrow().transformer(SECRETS);
         var turn = new WaitLimit(MAX_TURN);
         while (turn.left().isPositive()) {
@@ -211,9 +235,11 @@ final class KeyRotation {
         ValueTransformer.Plain plain;
         try {
             plain = keys.fromStorage(key, secret.value().array());
-        } catch (IOException unreadable) {
-            LOG.warn(
-                    "{} stays as it is, because no key reads it: {}", key, unreadable.getMessage());
+        } catch (IOException failure) {
+            LOG.warn("{} stays as it is, because no key reads it: {}", key, failure.getMessage());
+            if (unreadable.size() < MAX_NAMED_SECRETS) {
+                unreadable.add(key.substring(secrets().length() + 1));
+            }
             return;
         }
         if (plain.stale()) {

@@ -7,6 +7,8 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.client.LemeClient;
+import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.FileTrees;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
@@ -88,7 +90,30 @@ class KeyRotationTest {
             // As if a rotation had passed a gateway that was paused.
             store.kv().put(utf8(RetiredKeys.marker(writingKey(b))), utf8(""));
         }
-        assertThatThrownBy(() -> b.writeSecret("stale")).hasMessageContaining("Conflict");
+        assertThatThrownBy(() -> b.writeSecret("stale"))
+                .hasMessageContainingAll("Conflict", "has been retired");
+    }
+
+    @Test
+    void aSecretThatNoKeyReadsIsNamedAndTheOldKeyStaysUntilItIsMended() throws Exception {
+        TestMachine a = machine("a").found("--encrypt-secrets");
+        Entry.Key old = writingKey(a);
+        a.writeSecret("damaged");
+        a.writeSecret("sound");
+        var key = utf8("/registry/secrets/default/damaged");
+        String intact = stored(a, "damaged");
+        LemeClient store = closer.add(a.store("gateway"));
+        store.kv().put(key, ByteSequence.wrap((intact + "x").getBytes(ISO_8859_1)));
+
+        assertThat(a.leme().failure("encryption rotate"))
+                .contains("default/damaged", "old keys are kept")
+                .doesNotContain("default/sound");
+        assertThat(keyFile(a)).content().contains(old.name());
+
+        store.kv().put(key, ByteSequence.wrap(intact.getBytes(ISO_8859_1)));
+        a.leme().output("encryption rotate");
+        assertThat(keyFile(a)).content().doesNotContain(old.name());
+        assertThat(a.send("GET", SECRETS, "")).contains("damaged", "sound");
     }
 
     @Test
