@@ -160,6 +160,14 @@ class UpFlagsTest {
                 .hasMessageContaining("leme.yaml");
     }
 
+    @Test
+    void aFractionIsReadAsItIsWritten() throws IOException {
+        CommandLine line = config("emulated-version: 1.30\nquota-backend-bytes: 8e9");
+
+        assertThat(line.text("--emulated-version")).isEqualTo("1.30");
+        assertThat(line.text("--quota-backend-bytes")).isEqualTo("8000000000");
+    }
+
     private CommandLine config(String text) throws IOException {
         return UpConfigFile.read(Files.writeString(folder.resolve("leme.yaml"), text));
     }

@@ -2,12 +2,14 @@ package io.leme.machinery.codec.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.status.ErrorLimits;
 import io.leme.machinery.meta.status.GoText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -32,10 +34,12 @@ public final class YamlReader {
     private final Parser parser;
     private final TreeMeter meter;
     private final YamlAnchors anchors;
+    private final boolean keepsDigits;
     private final List<String> duplicates = new ArrayList<>();
     private int depth;
 
-    private YamlReader(Parser parser, TreeMeter meter) {
+    private YamlReader(Parser parser, TreeMeter meter, boolean keepsDigits) {
+        this.keepsDigits = keepsDigits;
         this.meter = meter;
         this.anchors = new YamlAnchors(meter);
         this.parser = parser;
@@ -43,6 +47,11 @@ public final class YamlReader {
 
     /// @throws IOException with the text of an error in Kubernetes
     public static TreeReader.Read read(byte[] body) throws IOException {
+        return read(body, false);
+    }
+
+    /// @param keepsDigits whether a fraction such as `1.30` keeps its digits, and is no double
+    static TreeReader.Read read(byte[] body, boolean keepsDigits) throws IOException {
         String text;
         try (var reader = new UnicodeReader(new ByteArrayInputStream(body))) {
             text = reader.readAllAsString();
@@ -52,7 +61,7 @@ public final class YamlReader {
         while (true) {
             try {
                 meter.restart();
-                return parse(tabs.text(), meter);
+                return parse(tabs.text(), meter, keepsDigits);
             } catch (MarkedYAMLException broken) {
                 if (!tabs.replace(broken)) {
                     throw new IOException(YamlErrors.text(broken), broken);
@@ -66,11 +75,12 @@ public final class YamlReader {
         }
     }
 
-    private static TreeReader.Read parse(String text, TreeMeter meter) throws IOException {
+    private static TreeReader.Read parse(String text, TreeMeter meter, boolean keepsDigits)
+            throws IOException {
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         var parser = new ParserImpl(new YamlInput(text), options);
-        var reader = new YamlReader(parser, meter);
+        var reader = new YamlReader(parser, meter, keepsDigits);
         parser.getEvent();
         if (parser.checkEvent(Event.ID.StreamEnd)) {
             return new TreeReader.Read(JsonNodeFactory.instance.objectNode(), List.of());
@@ -94,7 +104,7 @@ public final class YamlReader {
         }
         JsonNode value =
                 switch (event) {
-                    case ScalarEvent scalar -> YamlScalar.value(scalar);
+                    case ScalarEvent scalar -> scalar(scalar);
                     case MappingStartEvent _ -> mapping();
                     case SequenceStartEvent _ -> sequence();
                     default -> throw new IOException("yaml: unexpected " + event.getEventId());
@@ -103,6 +113,13 @@ public final class YamlReader {
             anchors.define(anchor, value);
         }
         return value;
+    }
+
+    private JsonNode scalar(ScalarEvent scalar) throws IOException {
+        JsonNode value = YamlScalar.value(scalar);
+        return keepsDigits && value.isDouble()
+                ? DecimalNode.valueOf(new BigDecimal(scalar.getValue().replace("_", "")))
+                : value;
     }
 
     private ObjectNode mapping() throws IOException {
