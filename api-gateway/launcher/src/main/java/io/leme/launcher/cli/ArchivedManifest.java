@@ -14,11 +14,14 @@ import io.leme.launcher.machine.BackupManifest;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /// Keeps this machine's [BackupManifest] in the store, encrypted with the key of the archive, so
 /// that each moment of the archive has its keys and settings. Only the leader's machine writes it,
@@ -32,6 +35,8 @@ final class ArchivedManifest {
     private final UpDataDirectory data;
     private final BackupFile backup;
     private final LemeClient client;
+    private final List<File> sources = new ArrayList<>();
+    private List<Long> writtenStamps = List.of();
     private byte[] written = {};
     private long writtenInTerm;
 
@@ -59,6 +64,10 @@ final class ArchivedManifest {
         var task =
                 new ArchivedManifest(
                         settings.data(), new BackupFile(keys), closer.add(store.connect()));
+        task.sources.add(settings.data().keys().toFile());
+        flags.files()
+                .values()
+                .forEach(file -> task.sources.add(settings.data().root().resolve(file).toFile()));
         closer.add(PeriodicTask.start("archived-manifest", ROUND, task::round));
     }
 
@@ -67,6 +76,14 @@ final class ArchivedManifest {
                 "at that time the archive has no keys and settings, which 'leme up "
                         + KEY_FLAG
                         + "' adds; with a copy of pki/, use 'leme snapshot restore --up-data-dir'");
+    }
+
+    /// The times and sizes of a file, or of all in a folder, which show a change without a read.
+    private static Stream<Long> stamps(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? Stream.of(file.lastModified(), file.length())
+                : Stream.of(children).flatMap(ArchivedManifest::stamps);
     }
 
     private void round() throws IOException {
@@ -79,6 +96,10 @@ final class ArchivedManifest {
                 return;
             }
             long term = status == null ? 0 : status.raft().term();
+            List<Long> stamps = sources.stream().flatMap(ArchivedManifest::stamps).toList();
+            if (term == writtenInTerm && stamps.equals(writtenStamps)) {
+                return;
+            }
             byte[] manifest = BackupManifest.of(data).json();
             if (term != writtenInTerm || !Arrays.equals(manifest, written)) {
                 var _ =
@@ -89,6 +110,7 @@ final class ArchivedManifest {
                 written = manifest;
                 writtenInTerm = term;
             }
+            writtenStamps = stamps;
         } catch (StoreException failure) {
             if (failure.code() == ErrorCode.INVALID_ARGUMENT) {
                 throw failure;

@@ -15,6 +15,7 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.BackupManifest;
+import io.leme.launcher.machine.RoundBackoff;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.workqueue.PeriodicTask;
@@ -64,6 +65,9 @@ final class SplitGuard {
     private RestoreRecord own = RestoreRecord.NONE;
     private int roundsBesideRival;
 
+    /// Probes at least every ten seconds, because a former machine serves until it is found.
+    private final RoundBackoff probes = new RoundBackoff(5);
+
     private record Rival(String url, long epochMillis) {}
 
     /// The URLs of the members that `--force-new-cluster` removes.
@@ -106,6 +110,10 @@ final class SplitGuard {
             own = RestoreRecord.in(data.root(), clusterId);
         }
         return owner.isPresent();
+    }
+
+    boolean isRehearsal() {
+        return own.rehearsal();
     }
 
     private void requireIsolated() throws IOException {
@@ -180,6 +188,9 @@ final class SplitGuard {
             if (successor.isPresent()) {
                 return Optional.of(yieldTo(successor.get()));
             }
+            if (own.formerUrls().isEmpty() || !probes.isDue()) {
+                return Optional.empty();
+            }
             List<String> members =
                     client.maintenance().members(/* linearizable= */ false).stream()
                             .flatMap(each -> each.clientUrls().stream())
@@ -188,6 +199,7 @@ final class SplitGuard {
                     rivalAmong(own.formerUrls().stream().filter(url -> !members.contains(url)));
             roundsBesideRival = rival.isEmpty() ? 0 : roundsBesideRival + 1;
             if (rival.isPresent()) {
+                probes.reset();
                 if (isLater(rival.get()) || roundsBesideRival > MAX_ROUNDS_BESIDE_RIVAL) {
                     return Optional.of(yieldTo(rival.get()));
                 }

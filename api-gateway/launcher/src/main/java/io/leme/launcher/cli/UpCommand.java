@@ -106,9 +106,10 @@ public final class UpCommand implements CommandRunner.Command {
             UpCertificates keys = generated.certificates();
             // Before the store, which finds no quorum with certificates of the wrong year.
             closer.add(KeyRenewal.start(generated::renew));
-            UpStore store = startStore(settings, keys, peers, progress, closer);
+            var guard = new SplitGuard(settings);
+            UpStore store = startStore(settings, keys, guard, peers, progress, closer);
             store.embedded().ifPresent(member -> watch(member, systemd, closer));
-            MachineContext machine = context(flags.with(settings), generated, store);
+            MachineContext machine = context(flags.with(settings), guard, generated, store);
             if (new ClusterCatchUp(machine, newKeys, progress::stage).run()
                     == ClusterCatchUp.Outcome.START_AGAIN) {
                 closer.close();
@@ -146,11 +147,12 @@ public final class UpCommand implements CommandRunner.Command {
     private UpStore startStore(
             UpSettings settings,
             UpCertificates keys,
+            SplitGuard guard,
             List<String> peers,
             StartupProgress progress,
             Closer closer)
             throws IOException, InterruptedException {
-        var guard = new SplitGuard(settings);
+
         UpStore store = UpStore.start(settings, keys, peers, progress, closer);
         guard.watch(store, closer, reason -> Thread.ofPlatform().start(() -> stop(reason, closer)));
         if (peers.isEmpty()) {
@@ -159,9 +161,11 @@ public final class UpCommand implements CommandRunner.Command {
         return store;
     }
 
-    private static MachineContext context(StartFlags flags, UpKeys generated, UpStore store) {
+    private static MachineContext context(
+            StartFlags flags, SplitGuard guard, UpKeys generated, UpStore store) {
         return new MachineContext(
                 flags,
+                guard.isRehearsal(),
                 flags.settings().gatewayPort(),
                 generated,
                 new SettingsTrial(generated.certificates()),

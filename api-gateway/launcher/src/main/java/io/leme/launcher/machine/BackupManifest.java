@@ -93,7 +93,6 @@ public record BackupManifest(
         if (rehearsal) {
             shared.keySet().removeIf(flag -> flag.startsWith("--archive-"));
             contents.remove("--archive-key-file");
-            machine.markRehearsal();
         }
         Map<String, String> paths = new TreeMap<>();
         contents.forEach((flag, content) -> paths.put(flag, machine.saveInherited(flag, content)));

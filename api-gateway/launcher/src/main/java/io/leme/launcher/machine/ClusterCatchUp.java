@@ -7,6 +7,7 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.machinery.pki.ClusterKeys;
+import io.leme.machinery.workqueue.Backoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /// @param progress is told why it waits
 public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<String> progress) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCatchUp.class);
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
     private static final String ACCEPT = "--accept-older-keys";
 
     /// What `leme up` has to do next.
@@ -46,7 +47,7 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
         }
         new MachineFiles(settings.data()).dropStaged(settings.machine().flags());
         try (LemeClient client = context.store().get()) {
-            while (true) {
+            for (int attempts = 1; ; attempts++) {
                 try {
                     Optional<Outcome> outcome = attempt(client);
                     if (outcome.isPresent()) {
@@ -55,7 +56,7 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                 } catch (StoreException unavailable) {
                     progress.accept("reading the cluster's settings: " + unavailable.text());
                 }
-                Thread.sleep(PAUSE);
+                Thread.sleep(PAUSES.after(attempts));
             }
         }
     }

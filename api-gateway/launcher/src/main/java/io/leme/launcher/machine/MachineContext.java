@@ -20,11 +20,13 @@ import java.util.function.Supplier;
 
 /// What a running `leme up` provides to this package.
 ///
+/// @param rehearsal whether the store was restored with `--rehearsal`
 /// @param gatewayPort the one that was opened
 /// @param store opens a client that may write
 /// @param encryption of the gateway; empty until that serves
 public record MachineContext(
         StartFlags start,
+        boolean rehearsal,
         int gatewayPort,
         Keys keys,
         Checks checks,
@@ -63,7 +65,8 @@ public record MachineContext(
 
     /// The same, once the gateway has opened its port.
     public MachineContext with(int port, Supplier<Optional<Encryption>> ofGateway) {
-        return new MachineContext(start, port, keys, checks, store, ofGateway, clock, random);
+        return new MachineContext(
+                start, rehearsal, port, keys, checks, store, ofGateway, clock, random);
     }
 
     boolean isWritable() {

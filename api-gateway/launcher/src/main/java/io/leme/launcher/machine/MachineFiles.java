@@ -26,7 +26,7 @@ public record MachineFiles(UpDataDirectory data) {
     private static final String SETTINGS = "settings.json";
     private static final String SETTINGS_FILES = "settings";
     private static final String ENCRYPTION = "encryption.json";
-    private static final String REHEARSAL = "rehearsal";
+
     private static final String JOINING = "joining";
     private static final String INCOMING_KEYS = "incoming-keys.json";
 
@@ -54,15 +54,6 @@ public record MachineFiles(UpDataDirectory data) {
 
     void save(Saved saved) throws IOException {
         write(MACHINE, RecordJson.write(saved));
-    }
-
-    /// The rehearsal of a restore must not get the cluster's settings, which name its archive.
-    void markRehearsal() {
-        write(REHEARSAL, "");
-    }
-
-    boolean isRehearsal() {
-        return Files.exists(data.cluster().resolve(REHEARSAL));
     }
 
     boolean hasJoined() throws IOException {

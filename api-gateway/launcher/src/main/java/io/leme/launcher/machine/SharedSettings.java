@@ -35,11 +35,16 @@ final class SharedSettings {
                     "--kubelet-client-certificate",
                     "--kubelet-client-key");
 
+    private static final int MAX_ROUNDS_BETWEEN_CHECKS = 30;
+
     private final MachineContext context;
     private final UpDataDirectory data;
     private final MachineFiles files;
     private final SealedValue<Content> stored;
     private final Map<String, String> loaded;
+    private final RoundBackoff settingsChecks = new RoundBackoff(MAX_ROUNDS_BETWEEN_CHECKS);
+    private final RoundBackoff fileChecks = new RoundBackoff(MAX_ROUNDS_BETWEEN_CHECKS);
+    private Map<String, String> lastOnDisk = Map.of();
     private String seen;
     private String refusal = "";
 
@@ -60,7 +65,8 @@ final class SharedSettings {
     void follow(ClusterKeys keys) throws IOException {
         Optional<SealedValue.Version<Content>> version = stored.read(keys);
         Optional<MachineFiles.Installed> installed = files.settings();
-        if (version.isEmpty() || files.isRehearsal()) {
+        // A rehearsal must not get the settings of its original, which name that one's archive.
+        if (version.isEmpty() || context.rehearsal()) {
             return;
         }
         String id = version.get().id();
@@ -69,8 +75,13 @@ final class SharedSettings {
                 stored.reseal(content(installed.get().flags()), keys);
             }
         } else if (version.get().content().isPresent()) {
-            seen = id;
-            install(id, version.get().content().get());
+            if (!id.equals(seen)) {
+                seen = id;
+                settingsChecks.reset();
+            }
+            if (settingsChecks.isDue()) {
+                install(id, version.get().content().get());
+            }
         }
     }
 
@@ -126,7 +137,11 @@ final class SharedSettings {
                         .filter(RELOADED::contains)
                         .filter(onDisk::containsKey)
                         .toList();
-        if (!changed.isEmpty()) {
+        if (!onDisk.equals(lastOnDisk)) {
+            lastOnDisk = onDisk;
+            fileChecks.reset();
+        }
+        if (!changed.isEmpty() && fileChecks.isDue()) {
             try {
                 context.checks().check(context.settings());
                 changed.forEach(flag -> loaded.put(flag, onDisk.get(flag)));

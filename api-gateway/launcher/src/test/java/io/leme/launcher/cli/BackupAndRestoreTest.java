@@ -14,6 +14,7 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.StoreCommands;
 import io.leme.common.lifecycle.Closer;
+import io.leme.fixtures.FileTrees;
 import io.leme.fixtures.Promised;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.launcher.command.BackupCommands;
@@ -23,11 +24,13 @@ import io.leme.store.cli.snapshot.SnapshotCommands;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.files.DurableFiles;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
@@ -183,6 +186,10 @@ class BackupAndRestoreTest {
         a.start(a.ports(), archive, "--archive-key-file=" + key(), "--encrypt-secrets");
         assertEventually(
                 () -> assertThat(stored(a, ArchivedManifest.KEY)).doesNotContain("PRIVATE"));
+        String first = stored(a, ArchivedManifest.KEY);
+        Files.writeString(
+                a.data.resolve("pki/encryption.yaml"), "# edited\n", StandardOpenOption.APPEND);
+        assertEventually(() -> assertThat(stored(a, ArchivedManifest.KEY)).isNotEqualTo(first));
         a.writeSecret("saved");
         TestMachine copy = machine("copy");
         assertEventually(() ->
@@ -201,6 +208,29 @@ class BackupAndRestoreTest {
         copy.close();
         assertThatThrownBy(() -> copy.start(copy.ports(), archive))
                 .hasMessageContaining("rehearsal");
+    }
+
+    @Test
+    void theRehearsalOfASnapshotDoesNotTakeTheArchiveFromTheSettings() throws Exception {
+        TestMachine a = machine("a").found();
+        a.leme().output("settings set --archive-url " + folder.resolve("archive"));
+        Path file = snapshot(a);
+        TestMachine copy = machine("copy");
+        FileTrees.copy(a.data.resolve("pki"), Files.createDirectory(copy.data).resolve("pki"));
+        var words =
+                List.of("restore", file.toString(), "--up-data-dir=" + copy.data, "--rehearsal");
+        assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();
+
+        copy.start(copy.ports()).writeSecret("tried");
+
+        assertThat(copy.data.resolve("cluster/settings.json")).doesNotExist();
+    }
+
+    private Path snapshot(TestMachine machine) throws IOException {
+        Path file = folder.resolve("snapshot");
+        String url = "https://localhost:" + machine.clientPort;
+        new SnapshotDownload(UpRestore.asOperator(url, machine.data.resolve("pki"))).to(file);
+        return file;
     }
 
     @Test
@@ -223,11 +253,7 @@ class BackupAndRestoreTest {
     @Test
     void aSnapshotIsNeitherRestoredNorStartedBesideItsCluster() throws Exception {
         TestMachine a = machine("a").found();
-        Path file = folder.resolve("snapshot");
-        new SnapshotDownload(
-                        UpRestore.asOperator(
-                                "https://localhost:" + a.clientPort, a.data.resolve("pki")))
-                .to(file);
+        Path file = snapshot(a);
         TestMachine b = machine("b");
         SharedKeys.in(b.data.resolve("pki"));
         for (String name : List.of("pki/operator.crt", "pki/operator.key")) {
