@@ -4,7 +4,7 @@ import io.leme.bench.ceiling.CeilingMain;
 import io.leme.bench.command.BenchCommands;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
-import io.leme.testbed.cluster.ClusterCertificates;
+import io.leme.testbed.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -61,7 +61,7 @@ public final class BenchMain {
             case "bench verify matrix" -> new VerifyCommands(line).matrix();
             case "bench verify calm" -> new VerifyCommands(line).calm();
             case "bench certificates" -> {
-                var _ = ClusterCertificates.create(Path.of(line.operands().getFirst()));
+                var _ = LocalCluster.createCertificates(Path.of(line.operands().getFirst()));
                 yield 0;
             }
             case "bench stages" -> new StagesCommand(line).run();

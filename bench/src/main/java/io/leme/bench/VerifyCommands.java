@@ -4,7 +4,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
-import io.leme.bench.verify.gateway.GatewayFaultKind;
 import io.leme.bench.verify.gateway.GatewayRound;
 import io.leme.bench.verify.matrix.CalmRun;
 import io.leme.bench.verify.matrix.FaultMatrix;
@@ -16,10 +15,9 @@ import io.leme.bench.verify.store.StoreRound;
 import io.leme.bench.verify.store.SwitchRound;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.cluster.StoreUnderTest;
 import io.leme.testbed.fault.FaultKind;
+import io.leme.testbed.fault.GatewayFaultKind;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -54,7 +52,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         if (sizes.isEmpty() || !CLUSTER_SIZES.containsAll(sizes)) {
             throw new IllegalArgumentException("--members must be 1, 3, 5 or 7");
         }
-        StoreUnderTest store = storeUnderTest();
+        ServerProgram store = storeUnderTest();
         if (hasSwitches()) {
             return switches(store, line.isGiven("--members") ? sizes : List.of(1, 3));
         }
@@ -66,18 +64,18 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                         line.number("--rate"),
                         line.seconds("--bound"),
                         line.isOn("--every-kind")),
-                store.program().title());
+                store.title());
     }
 
     private boolean hasSwitches() {
         return line.declares("--switches") && line.isGiven("--switches");
     }
 
-    private int switches(StoreUnderTest first, List<Integer> sizes)
+    private int switches(ServerProgram first, List<Integer> sizes)
             throws IOException, InterruptedException {
         line.exclude("--switches", "--earlier", "--leme", "--every-kind");
         int switches = line.number("--switches", 1, 1_000_000);
-        StoreUnderTest leme = StoreUnderTest.leme(javaOptions(), line.all("--flag"));
+        ServerProgram leme = ServerProgram.leme(javaOptions()).withLastFlags(line.all("--flag"));
         Set<FaultKind> kinds = possibleKinds(leme);
         if (kinds.removeAll(REPLACEMENTS) && line.isGiven("--faults")) {
             line.problem("--switches excludes the faults " + REPLACEMENTS);
@@ -93,7 +91,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                         line.seconds("--bound"));
         return run(
                 new SwitchRound(settings, switches, System.err::println),
-                "switches that begin at " + first.program().title());
+                "switches that begin at " + first.title());
     }
 
     int gateway() throws IOException, InterruptedException {
@@ -128,8 +126,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         MatrixReport report =
                 new FaultMatrix(plan, System.err::println)
                         .run(faults.isEmpty() ? List.of(MatrixFault.values()) : faults, roles);
-        String text =
-                plan.store().program().title() + "; " + machine() + "\n\n" + report.markdown();
+        String text = plan.store().title() + "; " + machine() + "\n\n" + report.markdown();
         System.out.print(text);
         write("matrix.md", text);
         return report.passed() ? 0 : 1;
@@ -139,7 +136,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         requireLinux();
         var run =
                 new CalmRun(
-                        StoreUnderTest.leme(javaOptions(), line.all("--flag")),
+                        ServerProgram.leme(javaOptions()).withLastFlags(line.all("--flag")),
                         line.seconds("--duration"),
                         line.number("--busy-loops", 0, 1024),
                         line.choice("--distant", VictimRole.class),
@@ -147,23 +144,24 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         return run.run(tempDirectory(), outputDirectory(), System.out::println) ? 0 : 1;
     }
 
-    private StoreUnderTest storeUnderTest() {
+    private ServerProgram storeUnderTest() {
         line.exclude("--earlier", "--etcd");
-        StoreUnderTest store = selectedStore();
+        ServerProgram store = selectedStore();
         return line.path("--earlier")
                 .map(earlier -> store.beside(ServerProgram.lemeOf(earlier, javaOptions())))
                 .orElse(store);
     }
 
-    private StoreUnderTest selectedStore() {
+    private ServerProgram selectedStore() {
         line.exclude("--leme", "--etcd");
         List<String> flags = line.all("--flag");
         if (line.isGiven("--etcd")) {
-            return StoreUnderTest.etcd(Path.of(line.text("--etcd")), flags);
+            return ServerProgram.etcd("etcd", line.text("--etcd")).withLastFlags(flags);
         }
         return line.path("--leme")
-                .map(launcher -> StoreUnderTest.lemeOf(launcher, javaOptions(), flags))
-                .orElseGet(() -> StoreUnderTest.leme(javaOptions(), flags));
+                .map(launcher -> ServerProgram.lemeOf("leme", launcher, javaOptions()))
+                .orElseGet(() -> ServerProgram.leme(javaOptions()))
+                .withLastFlags(flags);
     }
 
     private static void requireLinux() {
@@ -173,7 +171,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
     }
 
     /// A kind that was asked for has to be possible. Others are left out with a note.
-    private Set<FaultKind> possibleKinds(StoreUnderTest store) throws IOException {
+    private Set<FaultKind> possibleKinds(ServerProgram store) throws IOException {
         List<FaultKind> kinds = line.choices("--faults", FaultKind.class);
         Set<FaultKind> possible = EnumSet.noneOf(FaultKind.class);
         for (FaultKind kind : kinds.isEmpty() ? List.of(FaultKind.values()) : kinds) {

@@ -3,10 +3,10 @@ package io.leme.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.command.BenchCommands;
-import io.leme.bench.verify.gateway.GatewayFaultKind;
 import io.leme.bench.verify.matrix.MatrixFault;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.fault.FaultKind;
+import io.leme.testbed.fault.GatewayFaultKind;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;

@@ -62,7 +62,7 @@ public final class Comparison {
 
     private static boolean supports(ServerProgram program, Scenario scenario) {
         return switch (program.kind()) {
-            case STORE -> true;
+            case LEME, ETCD -> true;
             case GATEWAY -> scenario.kind().hasGateway();
             case CEILING -> scenario.kind().hasCeiling();
         };

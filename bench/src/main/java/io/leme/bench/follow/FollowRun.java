@@ -5,7 +5,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.ResourceMeter;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.fault.SourceLinks;
+import io.leme.testbed.cluster.StoreLinks;
 import io.leme.testbed.load.BackgroundLoad;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
@@ -56,7 +56,7 @@ public final class FollowRun {
     private final KeyGenerator keys;
     private final LocalCluster cluster;
     private final Connections source;
-    private final SourceLinks links;
+    private final StoreLinks links;
     private boolean failed;
 
     /// @param members of each cluster
@@ -83,7 +83,7 @@ public final class FollowRun {
         keys = KeyGenerator.ofObjects("/followed/", KEYS, plan.valueBytes);
         cluster = start(plan.source, "source");
         source = closer.add(Connections.open(cluster.target(), plan.members));
-        links = closer.add(new SourceLinks(cluster.target().endpoints()));
+        links = closer.add(new StoreLinks(cluster.target().endpoints()));
         links.setDelay(plan.roundTrip.dividedBy(2));
     }
 

@@ -112,7 +112,7 @@ public final class ScaleRun {
         long starting = System.nanoTime();
         found.measure("stop, s", (starting - stopping) / 1e9);
         try {
-            own.restart();
+            own.start();
             try (HttpConnections admin =
                     new HttpConnector(own.awaitReady().endpoint(), HTTP_2).open(1, 1)) {
                 admin.awaitStatus(OutgoingRequest.get("/readyz"), READY_WITHIN, 200, 429, 500, 503);

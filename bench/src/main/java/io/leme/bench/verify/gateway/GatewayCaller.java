@@ -3,6 +3,7 @@ package io.leme.bench.verify.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.leme.testbed.cluster.FaultyGateway;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

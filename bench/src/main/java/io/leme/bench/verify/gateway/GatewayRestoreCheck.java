@@ -3,8 +3,7 @@ package io.leme.bench.verify.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.bench.verify.ClientThreads;
 import io.leme.bench.verify.gateway.GatewayTraffic.Callers;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,9 +25,9 @@ record GatewayRestoreCheck(List<Callers> gateways, GatewayRecording recording, D
     private static final int LOST_OBJECTS = 100;
 
     /// @return whether the store was restored, and the gateways have passed
-    boolean run(FaultyCluster cluster, Path directory) throws IOException, InterruptedException {
+    boolean run(LocalCluster cluster, Path directory) throws IOException, InterruptedException {
         Path snapshot = directory.resolve("snapshot.db");
-        var member = new MemberCalls(cluster.members().getFirst());
+        var member = cluster.members().getFirst();
         var threads = new ClientThreads(recording);
         try {
             require("no snapshot can be saved", () -> member.saveSnapshot(snapshot));

@@ -6,11 +6,15 @@ import io.leme.bench.verify.fault.FaultSchedule;
 import io.leme.bench.verify.fault.SystemUnderFaults;
 import io.leme.bench.verify.gateway.GatewayHistory.Committed;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.FaultyGateway;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalServer;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.fault.ClientFaults;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.fault.GatewayFaultKind;
 import io.leme.testbed.fault.StoreFaults;
 import io.leme.testbed.load.Polling;
 import java.io.IOException;
@@ -45,6 +49,9 @@ public record GatewayRound(
     private static final double LEAST_LAG_MILLIS = 10;
     private static final double MOST_LAG_MILLIS = 200;
 
+    /// Leaves time for a rule to be tightened, and for probes after its bound.
+    private static final Duration LONG_CUT = RuleBoundCheck.BOUND.plusSeconds(4);
+
     private record Tokens(String administrator, String tenant) {}
 
     public GatewayRound {
@@ -56,9 +63,12 @@ public record GatewayRound(
     @Override
     public List<RoundReport> run(long seed, Duration duration, Path directory)
             throws IOException, InterruptedException {
-        var settings =
-                FaultyClusterSettings.plain(StoreUnderTest.leme(javaOptions, List.of()), MEMBERS);
-        try (var cluster = FaultyCluster.start(settings, directory);
+        try (var cluster =
+                        LocalCluster.start(
+                                ServerProgram.leme(javaOptions),
+                                MEMBERS,
+                                directory,
+                                Network.FAULTY);
                 var closer = new Closer();
                 var changes = new StoreChangeRecorder(cluster.clientUrls())) {
             var tokens = new Tokens(UUID.randomUUID().toString(), UUID.randomUUID().toString());
@@ -116,10 +126,12 @@ public record GatewayRound(
                         "--token-auth-file=" + Files.write(directory.resolve("tokens.csv"), users),
                         "--service-cluster-ip-range=" + GatewayTraffic.SERVICE_NETWORK);
         var g1 =
-                closer.add(new FaultyGateway(directory.resolve("g1"), members, javaOptions, flags));
+                closer.add(
+                        FaultyGateway.start(directory.resolve("g1"), members, javaOptions, flags));
         g1.copyKeysTo(directory.resolve("g2"));
         var g2 =
-                closer.add(new FaultyGateway(directory.resolve("g2"), members, javaOptions, flags));
+                closer.add(
+                        FaultyGateway.start(directory.resolve("g2"), members, javaOptions, flags));
         g1.server().awaitReady();
         g2.server().awaitReady();
         return List.of(g1, g2);
@@ -145,12 +157,12 @@ public record GatewayRound(
             RandomGenerator random)
             throws IOException, InterruptedException {
         List<FaultType> types = new ArrayList<>(system.faults().types(memberFaults));
-        types.addAll(new GatewayFaults(system.gateways()).types(gatewayFaults));
+        types.addAll(ClientFaults.ofGateways(system.gateways(), gatewayFaults, LONG_CUT));
         // Short lags are drawn more often, because they leave more requests to collide.
         double millis =
                 LEAST_LAG_MILLIS
                         * Math.pow(MOST_LAG_MILLIS / LEAST_LAG_MILLIS, random.nextDouble());
-        system.gateways().getLast().setLag(Duration.ofMillis((long) millis));
+        system.gateways().getLast().links().setDelay(Duration.ofMillis((long) millis));
         traffic.start(rate);
         if (new FaultSchedule(types, system, bound, random, system.recording())
                 .run(duration, false)) {
@@ -171,7 +183,7 @@ public record GatewayRound(
         return ("2 gateways (lag: %d ms; writes: %d config map, %d service, %d pod, %d rule;"
                         + " %d recreations; %d restore; %d events; %s)")
                 .formatted(
-                        lagging.lag().toMillis(),
+                        lagging.links().all().getFirst().delayNanos() / 1_000_000,
                         stored.configMaps().size(),
                         stored.services().size(),
                         stored.pods().size(),
@@ -185,7 +197,7 @@ public record GatewayRound(
     /// Reports to the fault schedule whether the gateways are serving. One gateway that serves is
     /// enough, because the other one may be waiting for a silent member.
     record GatewayAvailability(
-            FaultyCluster cluster,
+            LocalCluster cluster,
             StoreFaults faults,
             List<FaultyGateway> gateways,
             GatewayRecording recording,
@@ -195,7 +207,8 @@ public record GatewayRound(
         public boolean isDue() {
             return faults.allowService()
                     && gateways.stream()
-                            .anyMatch(each -> !each.isClaimed() && each.server().isReady());
+                            .anyMatch(
+                                    each -> !each.server().isClaimed() && each.server().isReady());
         }
 
         @Override
@@ -207,12 +220,9 @@ public record GatewayRound(
 
         @Override
         public Optional<String> unexpectedExit() throws IOException {
-            return cluster.supervise()
-                    .or(() ->
-                            gateways.stream()
-                                    .filter(each -> !each.isClaimed() && !each.process().isAlive())
-                                    .map(each -> each + " has exited:\n" + each.process().logTail())
-                                    .findFirst());
+            var servers = new ArrayList<LocalServer>(cluster.members());
+            gateways.forEach(each -> servers.add(each.server()));
+            return LocalServer.supervise(servers);
         }
 
         /// After the last fault, each gateway has to serve once it has started.

@@ -5,8 +5,9 @@ import io.grpc.stub.MetadataUtils;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundRecorder;
 import io.leme.bench.verify.store.NamespaceTraffic;
-import io.leme.testbed.cluster.FaultyCluster;
+import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Target;
 import java.io.IOException;
@@ -78,7 +79,7 @@ final class KeyTraffic implements AutoCloseable {
     }
 
     /// Compacts the store until [#finish], so that a gateway that was cut off can't always resume.
-    void compact(FaultyCluster store, StoreChangeRecorder objects) {
+    void compact(LocalCluster store, StoreChangeRecorder objects) {
         NamespaceTraffic.compact(namespaces, store::members, objects::recordedRevision);
     }
 

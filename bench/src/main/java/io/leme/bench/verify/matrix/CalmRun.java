@@ -3,11 +3,10 @@ package io.leme.bench.verify.matrix;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.ClusterLeader;
 import io.leme.testbed.cluster.DataDirectory;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
@@ -16,7 +15,6 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +25,7 @@ import java.util.function.Consumer;
 ///
 /// @param roundTrip between the distant member and the others
 public record CalmRun(
-        StoreUnderTest store,
+        ServerProgram store,
         Duration duration,
         int busyLoops,
         VictimRole distant,
@@ -45,9 +43,9 @@ public record CalmRun(
     /// @return whether puts have succeeded, and each member reports that it has not reacted
     public boolean run(Path directory, Path output, Consumer<String> report)
             throws IOException, InterruptedException {
-        var settings = FaultyClusterSettings.plain(store.with("--auto-compaction-retention=1m"), 3);
+        ServerProgram compacting = store.with("--auto-compaction-retention=1m");
         try (var data = DataDirectory.create(directory);
-                var cluster = FaultyCluster.start(settings, data.path())) {
+                var cluster = LocalCluster.start(compacting, 3, data.path(), Network.FAULTY)) {
             moveAway(cluster);
             double[] before = REACTIONS.stream().mapToDouble(name -> sum(cluster, name)).toArray();
             report.accept("Saturating three members for " + duration.toSeconds() + " s");
@@ -75,20 +73,19 @@ public record CalmRun(
         }
     }
 
-    private void moveAway(FaultyCluster cluster) throws InterruptedException {
-        FaultyMember leader;
-        try (var election = ClusterLeader.of(Target.plain(cluster.clientUrls()))) {
+    private void moveAway(LocalCluster cluster) throws InterruptedException {
+        LocalMember leader;
+        try (var election = ClusterLeader.of(cluster.target())) {
             leader = cluster.members().get(election.awaitLeader());
         }
-        FaultyMember far =
-                distant == VictimRole.LEADER ? leader : cluster.others(leader).getFirst();
-        for (FaultyMember near : cluster.others(far)) {
+        LocalMember far = distant == VictimRole.LEADER ? leader : cluster.others(leader).getFirst();
+        for (LocalMember near : cluster.others(far)) {
             cluster.link(far, near).setDelay(roundTrip.dividedBy(2));
             cluster.link(near, far).setDelay(roundTrip.dividedBy(2));
         }
     }
 
-    private Measurement saturate(FaultyCluster cluster) throws InterruptedException {
+    private Measurement saturate(LocalCluster cluster) throws InterruptedException {
         try (var closer = new Closer()) {
             for (int i = 0; i < busyLoops; i++) {
                 Thread.ofPlatform()
@@ -100,8 +97,7 @@ public record CalmRun(
                             }
                         });
             }
-            var connections =
-                    closer.add(Connections.open(Target.plain(cluster.clientUrls()), CONNECTIONS));
+            var connections = closer.add(Connections.open(cluster.target(), CONNECTIONS));
             Load puts = Loads.put(connections, new KeyGenerator("calm/", KEYS, VALUE_BYTES));
             return new LoadDriver(
                             puts,
@@ -112,9 +108,9 @@ public record CalmRun(
     }
 
     /// NaN if a member does not report the metric.
-    private static double sum(FaultyCluster cluster, String metric) {
+    private static double sum(LocalCluster cluster, String metric) {
         return cluster.members().stream()
-                .mapToDouble(member -> new MemberCalls(member).metric(metric).orElse(Double.NaN))
+                .mapToDouble(member -> member.metric(metric).orElse(Double.NaN))
                 .sum();
     }
 }

@@ -14,7 +14,7 @@ import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.LeaseGrpc;
@@ -44,8 +44,8 @@ final class CellClients implements AutoCloseable {
     /// The client renews after a third of it, so the lease survives the longest allowed outage.
     private static final Duration LEASE_TTL = Duration.ofSeconds(15);
 
-    private final Testbed servers;
-    private final FaultyMember victim;
+    private final MatrixServers servers;
+    private final LocalMember victim;
     private final Closer closer;
     private final String prefix;
     private final LemeClient writer;
@@ -56,7 +56,7 @@ final class CellClients implements AutoCloseable {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Set<String> losses = ConcurrentHashMap.newKeySet();
 
-    private CellClients(Testbed servers, FaultyMember victim, Closer closer) {
+    private CellClients(MatrixServers servers, LocalMember victim, Closer closer) {
         this.servers = servers;
         this.victim = victim;
         this.closer = closer;
@@ -68,7 +68,7 @@ final class CellClients implements AutoCloseable {
     }
 
     /// Returns when the usual medians are known.
-    static CellClients start(Testbed servers, FaultyMember victim)
+    static CellClients start(MatrixServers servers, LocalMember victim)
             throws IOException, InterruptedException {
         return Startup.run(closer -> {
             var clients = new CellClients(servers, victim, closer);

@@ -1,8 +1,8 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.fault.Fault;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.PutResponse;
 import java.io.IOException;
@@ -25,16 +25,19 @@ final class CellRun {
     /// A victim that exits so often without a lasting cause counts as stopped.
     private static final int EXITS_UNTIL_STOPPED = 3;
 
-    private final Testbed servers;
-    private final FaultyMember victim;
+    private final MatrixServers servers;
+    private final LocalMember victim;
     private final CellClients clients;
-    private final CellFault fault;
+    private final Fault fault;
     private final long beganNanos;
     private long aliveNanos = System.nanoTime();
     private int restarts;
 
     private CellRun(
-            Testbed servers, FaultyMember victim, CellClients clients, CellFaults.Trigger trigger)
+            MatrixServers servers,
+            LocalMember victim,
+            CellClients clients,
+            CellFaults.Trigger trigger)
             throws IOException, InterruptedException {
         this.servers = servers;
         this.victim = victim;
@@ -46,11 +49,11 @@ final class CellRun {
     /// The victim is the member that the gateway uses, because only a failure moves a gateway.
     ///
     /// @return empty if the clients do not stay with one member, so that no fault has begun
-    static Optional<CellResult> run(Testbed servers, MatrixFault kind, VictimRole role)
+    static Optional<CellResult> run(MatrixServers servers, MatrixFault kind, VictimRole role)
             throws IOException, InterruptedException {
         CellFaults.Trigger trigger = new CellFaults(servers).prepare(kind);
         for (int i = 0; i < PLACEMENT_ATTEMPTS; i++) {
-            FaultyMember victim = servers.memberOfGateway();
+            LocalMember victim = servers.memberOfGateway();
             servers.assign(victim, role);
             try (var clients = CellClients.start(servers, victim)) {
                 if (clients.useVictim() && servers.hasRole(victim, role)) {
@@ -65,14 +68,16 @@ final class CellRun {
     private CellResult finish(MatrixFault kind, VictimRole role)
             throws IOException, InterruptedException {
         ServiceLevel service;
+        boolean tookEffect;
         try {
             service =
                     observe(level ->
                             level.isDecided(
                                     Duration.ofNanos(System.nanoTime() - beganNanos),
                                     servers.plan().hold()));
+            tookEffect = fault.evidence().getAsBoolean();
         } finally {
-            fault.end();
+            fault.remedy().run();
         }
         if (!kind.damagesFile()) {
             restarts = 0;
@@ -83,8 +88,9 @@ final class CellRun {
             ServiceLevel later = observe(level -> level.steady() || level.isOutageTooLong());
             service = new ServiceLevel(later.outages(), service.slowdown(), later.steady());
         }
-        return new CellResult(
-                kind, role, fault.tookEffect(), service, losses(aftermath), aftermath);
+        // Some faults show only while they last, and others only after their remedy.
+        tookEffect |= fault.evidence().getAsBoolean();
+        return new CellResult(kind, role, tookEffect, service, losses(aftermath), aftermath);
     }
 
     private ServiceLevel observe(Predicate<ServiceLevel> decided)
@@ -97,7 +103,7 @@ final class CellRun {
                 return level;
             }
             supervise();
-            fault.sustain();
+            fault.upkeep().run();
             Thread.sleep(CHECK_INTERVAL);
         }
     }
@@ -127,7 +133,7 @@ final class CellRun {
                         .<Aftermath>map(Aftermath.NeedsCommand::new)
                         .orElse(new Aftermath.Broken("exits, names no command"));
             }
-            if (defect.isEmpty() && !fault.remains()) {
+            if (defect.isEmpty() && fault.canEnd().getAsBoolean()) {
                 return new Aftermath.Whole();
             }
             if (System.nanoTime() - deadline > 0) {
@@ -139,11 +145,10 @@ final class CellRun {
     }
 
     /// Empty if each of the members takes a write, and all have the same history up to the first.
-    private Optional<String> defect(List<FaultyMember> members) {
+    private Optional<String> defect(List<LocalMember> members) {
         long revision = Long.MAX_VALUE;
-        for (FaultyMember member : members) {
-            Optional<PutResponse> put =
-                    new MemberCalls(member).put("filler", ByteString.EMPTY).value();
+        for (LocalMember member : members) {
+            Optional<PutResponse> put = member.put("filler", ByteString.EMPTY).value();
             if (put.isEmpty()) {
                 return Optional.of(
                         subject(member) + (member.isAlive() ? "takes no writes" : "exits"));
@@ -151,8 +156,8 @@ final class CellRun {
             revision = Math.min(revision, put.get().getHeader().getRevision());
         }
         var hashes = new HashSet<Integer>();
-        for (FaultyMember member : members) {
-            Optional<HashKVResponse> hash = new MemberCalls(member).hash(revision).value();
+        for (LocalMember member : members) {
+            Optional<HashKVResponse> hash = member.hash(revision).value();
             if (hash.isEmpty()) {
                 return Optional.of(subject(member) + "cannot read its data");
             }
@@ -161,14 +166,14 @@ final class CellRun {
         return hashes.size() == 1 ? Optional.empty() : Optional.of("serves different data");
     }
 
-    private String subject(FaultyMember member) {
+    private String subject(LocalMember member) {
         return member.equals(victim) ? "" : "another member ";
     }
 
     private List<String> losses(Aftermath aftermath) throws IOException, InterruptedException {
         var losses = new ArrayList<>(clients.losses());
         int keys = 0;
-        for (FaultyMember member : servers.cluster().members()) {
+        for (LocalMember member : servers.cluster().members()) {
             if (!member.equals(victim) || aftermath instanceof Aftermath.Whole) {
                 keys = Math.max(keys, servers.lostKeys(member));
             }

@@ -40,7 +40,7 @@ public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
         while (!cells.isEmpty()) {
             progress.accept("Starting three members and a gateway");
             try (var data = DataDirectory.create(plan.directory());
-                    var servers = Testbed.start(plan, diskImages, data.path())) {
+                    var servers = MatrixServers.start(plan, diskImages, data.path())) {
                 Reuse reuse = Reuse.POSSIBLE;
                 for (int done = 0; reuse == Reuse.POSSIBLE && !cells.isEmpty(); done++) {
                     Cell cell = cells.remove();
@@ -57,7 +57,7 @@ public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
         return report;
     }
 
-    private Reuse run(Cell cell, Testbed servers, DataDirectory data, MatrixReport report)
+    private Reuse run(Cell cell, MatrixServers servers, DataDirectory data, MatrixReport report)
             throws IOException, InterruptedException {
         boolean whole = false;
         try {

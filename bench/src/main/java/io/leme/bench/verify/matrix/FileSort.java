@@ -1,9 +1,8 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.FileDamage;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.fault.FileDamage;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,22 +31,18 @@ enum FileSort {
     /// vote file in the term, and the manifest in its middle.
     ///
     /// @return empty if no file has such a place
-    List<FileDamage> damage(
-            FaultyMember member,
-            StoreUnderTest.Product product,
-            FileDamage.Kind kind,
-            ByteString value)
+    List<FileDamage.Place> damage(LocalMember member, FileDamage kind, ByteString value)
             throws IOException {
-        Path folder = this == LOG || this == VOTE ? product.logOf(member) : product.stateOf(member);
-        var damage = new ArrayList<FileDamage>();
+        Path folder = this == LOG || this == VOTE ? member.logDirectory() : member.stateDirectory();
+        var damage = new ArrayList<FileDamage.Place>();
         for (Path file : FileDamage.filesIn(folder, names.asMatchPredicate())) {
             // bbolt leaves copies of a value in free pages, so a bit flips in each.
             int[] offsets =
                     places(Files.readString(file, StandardCharsets.ISO_8859_1), value)
-                            .limit(kind == FileDamage.Kind.FLIPPED ? Long.MAX_VALUE : 1)
+                            .limit(kind == FileDamage.FLIPPED ? Long.MAX_VALUE : 1)
                             .toArray();
             for (int offset : offsets) {
-                damage.add(FileDamage.inflict(kind, file, offset));
+                damage.add(kind.applyAt(file, offset, 0));
             }
         }
         return damage;

@@ -1,7 +1,6 @@
 package io.leme.bench.verify.matrix;
 
 import io.leme.testbed.fault.FaultKind;
-import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -34,8 +33,8 @@ public enum MatrixFault {
     }
 
     /// Why this machine or this store does not allow the fault, if so.
-    Optional<String> obstacle(MatrixPlan plan) throws IOException {
-        Optional<String> ofEtcd = obstacleOfEtcd().filter(_ -> plan.isEtcd());
+    Optional<String> obstacle(MatrixPlan plan) {
+        Optional<String> ofEtcd = obstacleOfEtcd().filter(_ -> plan.store().isEtcd());
         if (ofEtcd.isPresent()) {
             return ofEtcd;
         }

@@ -1,6 +1,6 @@
 package io.leme.bench.verify.matrix;
 
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.ServerProgram;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.List;
 /// @param directory below which servers keep their data
 /// @param output for the logs of cells that miss
 public record MatrixPlan(
-        StoreUnderTest store,
+        ServerProgram store,
         List<String> javaOptions,
         Duration hold,
         Duration bound,
@@ -21,9 +21,5 @@ public record MatrixPlan(
         Path output) {
     public MatrixPlan {
         javaOptions = List.copyOf(javaOptions);
-    }
-
-    boolean isEtcd() {
-        return store.product() == StoreUnderTest.Product.ETCD;
     }
 }

@@ -2,13 +2,12 @@ package io.leme.bench.verify.store;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.CallOutcome;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.ClusterSettings;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.Startup;
-import io.leme.testbed.cluster.StoreUnderTest;
-import io.leme.testbed.fault.SourceLinks;
+import io.leme.testbed.cluster.StoreLinks;
 import io.leme.testbed.fault.StoreFaults;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
@@ -25,28 +24,25 @@ final class ClusterPair implements AutoCloseable {
 
     private final Closer closer;
     private final Path directory;
-    private final FaultyClusterSettings second;
+    private final ClusterSettings second;
     private volatile Side source;
     private volatile Side follower;
     private volatile Side serving;
     private boolean mutual;
 
     /// @param links to this cluster
-    record Side(FaultyCluster cluster, StoreFaults faults, SourceLinks links) {
-        List<FaultyMember> members() {
+    record Side(LocalCluster cluster, StoreFaults faults, StoreLinks links) {
+        List<LocalMember> members() {
             return cluster.members();
         }
 
         boolean isEtcd() {
-            return cluster.settings().store().product() == StoreUnderTest.Product.ETCD;
+            return cluster.settings().store().isEtcd();
         }
     }
 
     private ClusterPair(
-            FaultyClusterSettings first,
-            FaultyClusterSettings second,
-            Path directory,
-            Closer closer)
+            ClusterSettings first, ClusterSettings second, Path directory, Closer closer)
             throws IOException, InterruptedException {
         this.closer = closer;
         this.directory = directory;
@@ -57,20 +53,19 @@ final class ClusterPair implements AutoCloseable {
     }
 
     /// Starts the source `a` and the standby `b`, and returns when both serve.
-    static ClusterPair start(
-            FaultyClusterSettings source, FaultyClusterSettings follower, Path directory)
+    static ClusterPair start(ClusterSettings source, ClusterSettings follower, Path directory)
             throws IOException, InterruptedException {
         return Startup.run(closer -> new ClusterPair(source, follower, directory, closer));
     }
 
-    private Side start(FaultyClusterSettings settings, String name)
+    private Side start(ClusterSettings settings, String name)
             throws IOException, InterruptedException {
-        FaultyCluster cluster = closer.add(FaultyCluster.start(settings, directory, name));
-        SourceLinks links = closer.add(new SourceLinks(cluster.clientUrls()));
+        LocalCluster cluster = closer.add(LocalCluster.start(settings, directory, name));
+        StoreLinks links = closer.add(new StoreLinks(cluster.clientUrls()));
         return new Side(cluster, new StoreFaults(cluster, directory), links);
     }
 
-    private StoreUnderTest following(Side other) {
+    private ServerProgram following(Side other) {
         // The clients delete most of their few keys, so a snapshot may prove nothing.
         return second.store()
                 .with(other.links.flag())
@@ -87,7 +82,7 @@ final class ClusterPair implements AutoCloseable {
     }
 
     /// The members that clients use.
-    List<FaultyMember> serving() {
+    List<LocalMember> serving() {
         return serving.members();
     }
 
@@ -101,27 +96,26 @@ final class ClusterPair implements AutoCloseable {
         Side fenced = source;
         source = follower;
         if (fenced.isEtcd()) {
-            fenced.members().forEach(member -> member.process().kill());
+            fenced.members().forEach(member -> member.kill());
             follower = start(fenced.cluster.settings().with(following(source)), "c");
             return;
         }
         follower = fenced;
         if (!mutual) {
-            for (FaultyMember member : fenced.members()) {
-                member.process().kill();
-                member.setProgram(following(source).program());
+            for (LocalMember member : fenced.members()) {
+                member.kill();
+                member.setProgram(following(source));
                 member.start();
             }
             mutual = true;
         }
     }
 
-    static CallOutcome<FollowStatus> status(FaultyMember member) {
-        return new MemberCalls(member)
-                .call(
-                        FollowGrpc.getStatusMethod(),
-                        FollowStatusRequest.getDefaultInstance(),
-                        STATUS_DEADLINE);
+    static CallOutcome<FollowStatus> status(LocalMember member) {
+        return member.call(
+                FollowGrpc.getStatusMethod(),
+                FollowStatusRequest.getDefaultInstance(),
+                STATUS_DEADLINE);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.GuaranteeViolation;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyMember;
 import io.leme.testbed.cluster.GrpcEndpoint;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.KVGrpc;
@@ -20,7 +19,7 @@ import java.util.Set;
 /// Checks a cluster after its faults and clients have stopped: each member serves again, all leases
 /// expire, and all members have the keys of the history and equal hashes.
 final class FinalStateCheck {
-    private final FaultyCluster cluster;
+    private final LocalCluster cluster;
     private final Recording recording;
     private final Duration bound;
     private String difference = "";
@@ -29,15 +28,15 @@ final class FinalStateCheck {
     private record MemberState(
             long revision, long compactRevision, int hash, List<KeyValue> keys) {}
 
-    FinalStateCheck(FaultyCluster cluster, Recording recording, Duration bound) {
+    FinalStateCheck(LocalCluster cluster, Recording recording, Duration bound) {
         this.cluster = cluster;
         this.recording = recording;
         this.bound = bound;
     }
 
     Optional<GuaranteeViolation> run() throws IOException, InterruptedException {
-        for (FaultyMember member : cluster.members()) {
-            var calls = new MemberCalls(member);
+        for (LocalMember member : cluster.members()) {
+            var calls = member;
             if (!Polling.until(
                     bound, () -> cluster.supervise().isEmpty() && calls.read(false).isAnswered())) {
                 return broken(
@@ -67,8 +66,8 @@ final class FinalStateCheck {
     }
 
     private boolean membersEqualHistory() {
-        var states = new LinkedHashMap<FaultyMember, Optional<MemberState>>();
-        cluster.members().forEach(member -> states.put(member, state(new MemberCalls(member))));
+        var states = new LinkedHashMap<LocalMember, Optional<MemberState>>();
+        cluster.members().forEach(member -> states.put(member, state(member)));
         History history = recording.history();
         List<KeyValue> keys = new RecordedKeySpace(history).at(history.lastRevision(), KeySpan.ALL);
         difference =
@@ -85,7 +84,7 @@ final class FinalStateCheck {
                         .isPresent();
     }
 
-    private static Optional<MemberState> state(MemberCalls calls) {
+    private static Optional<MemberState> state(LocalMember calls) {
         return calls.call(KVGrpc.getRangeMethod(), KeyLayout.everything().build())
                 .value()
                 .flatMap(all -> {

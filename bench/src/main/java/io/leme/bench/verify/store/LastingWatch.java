@@ -2,7 +2,7 @@ package io.leme.bench.verify.store;
 
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchRequest;
@@ -19,14 +19,14 @@ final class LastingWatch implements AutoCloseable {
     private static final WatchCreateRequest REQUEST =
             WatchCreateRequest.newBuilder().setKey(KEYS.key()).setRangeEnd(KEYS.end()).build();
 
-    private final FaultyMember member;
+    private final LocalMember member;
     private final ServerProcess process;
     private final MemberWatchStream stream;
     private final Recording recording;
     private final Duration bound;
     private final List<WatchRecord.Delivery> deliveries = new ArrayList<>();
 
-    LastingWatch(FaultyMember member, Recording recording, Duration bound) {
+    LastingWatch(LocalMember member, Recording recording, Duration bound) {
         this.member = member;
         this.process = member.process();
         this.stream = new MemberWatchStream(member.endpoint());

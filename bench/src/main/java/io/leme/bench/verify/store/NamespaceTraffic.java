@@ -3,8 +3,8 @@ package io.leme.bench.verify.store;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundRecorder;
 import io.leme.testbed.cluster.CallOutcome;
-import io.leme.testbed.cluster.FaultyMember;
 import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeResponse;
@@ -72,7 +72,7 @@ public final class NamespaceTraffic implements AutoCloseable {
     ///
     /// @param others the revision up to which other recorders have read the store
     public static void compact(
-            List<NamespaceTraffic> all, Supplier<List<FaultyMember>> members, LongSupplier others) {
+            List<NamespaceTraffic> all, Supplier<List<LocalMember>> members, LongSupplier others) {
         List<Recording> recordings = all.stream().map(each -> each.recording).toList();
         all.getFirst().traffic.compact(Traffic.endpoints(members), recordings, others);
     }

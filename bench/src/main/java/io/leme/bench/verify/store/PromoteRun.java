@@ -2,8 +2,7 @@ package io.leme.bench.verify.store;
 
 import io.leme.store.follow.PromoteCommand;
 import io.leme.store.rpc.SnapshotDownload;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.follow.FollowStatus;
 import java.io.IOException;
@@ -23,8 +22,8 @@ import java.util.stream.Stream;
 
 /// One run of `leme promote`, and how far it has come.
 final class PromoteRun implements AutoCloseable {
-    private final List<FaultyMember> members;
-    private final FaultyMember source;
+    private final List<LocalMember> members;
+    private final LocalMember source;
     private final Path log;
     private final boolean aborts;
     private final CompletableFuture<Boolean> success = new CompletableFuture<>();
@@ -117,8 +116,7 @@ final class PromoteRun implements AutoCloseable {
     }
 
     private boolean isFenced() {
-        return new MemberCalls(source)
-                .status()
+        return source.status()
                 .filter(status -> status.getErrorsList().toString().contains("CORRUPT"))
                 .isPresent();
     }

@@ -6,11 +6,11 @@ import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.fault.FaultSchedule;
 import io.leme.bench.verify.fault.SystemUnderFaults;
 import io.leme.testbed.cluster.CallOutcome;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.ClusterSettings;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.SavedSnapshot;
 import io.leme.testbed.fault.StoreFaults;
@@ -34,7 +34,7 @@ import java.util.random.RandomGenerator;
 /// @param bound within which a connected quorum has to serve
 /// @param everyKind whether the round goes on until each kind of fault has happened
 public record StoreRound(
-        StoreUnderTest store,
+        ServerProgram store,
         List<Integer> sizes,
         Set<FaultKind> kinds,
         int rate,
@@ -61,13 +61,13 @@ public record StoreRound(
     public List<RoundReport> run(long seed, Duration duration, Path directory)
             throws IOException, InterruptedException {
         var random = new SplittableRandom(seed);
-        FaultyClusterSettings settings = settings(seed, random);
+        ClusterSettings settings = settings(seed, random);
         Duration restored =
                 kinds.contains(FaultKind.SNAPSHOT)
                         ? duration.dividedBy(RESTORED_SHARE_DIVISOR)
                         : Duration.ZERO;
         ClusterRun first;
-        try (var cluster = FaultyCluster.start(settings, directory)) {
+        try (var cluster = LocalCluster.start(settings, directory, "m")) {
             first =
                     run(
                             cluster,
@@ -81,7 +81,7 @@ public record StoreRound(
             return List.of(first.report());
         }
         try (var cluster =
-                FaultyCluster.restore(settings, directory, first.snapshot().get().file())) {
+                LocalCluster.restore(settings, directory, first.snapshot().get().file())) {
             return List.of(
                     first.report(),
                     run(cluster, seed, random.split(), restored, directory, Optional.of(first))
@@ -89,10 +89,11 @@ public record StoreRound(
         }
     }
 
-    private FaultyClusterSettings settings(long seed, RandomGenerator random) {
-        return new FaultyClusterSettings(
+    private ClusterSettings settings(long seed, RandomGenerator random) {
+        return new ClusterSettings(
                 store,
                 sizes.get(Math.floorMod(seed, sizes.size())),
+                Network.FAULTY,
                 Duration.ofMillis(ELECTION_MILLIS.get(random.nextInt(ELECTION_MILLIS.size()))),
                 SNAPSHOT_COUNTS.get(random.nextInt(SNAPSHOT_COUNTS.size())),
                 kinds.contains(FaultKind.FULL_DISK) || kinds.contains(FaultKind.POWER_CUT),
@@ -101,7 +102,7 @@ public record StoreRound(
 
     /// @param origin from whose snapshot the cluster was restored
     private ClusterRun run(
-            FaultyCluster cluster,
+            LocalCluster cluster,
             long seed,
             SplittableRandom random,
             Duration duration,
@@ -159,20 +160,21 @@ public record StoreRound(
         return history;
     }
 
-    static RangeResponse readAll(FaultyCluster cluster, Duration bound) throws IOException {
+    static RangeResponse readAll(LocalCluster cluster, Duration bound) throws IOException {
         CallOutcome<RangeResponse> outcome =
-                new MemberCalls(cluster.members().getFirst())
+                cluster.members()
+                        .getFirst()
                         .call(KVGrpc.getRangeMethod(), KeyLayout.everything().build(), bound);
         return outcome.value()
                 .orElseThrow(() -> new IOException("the first read has failed: " + outcome));
     }
 
-    private static String describe(FaultyClusterSettings settings) {
+    private static String describe(ClusterSettings settings) {
         return settings.size() == 1 ? "1 member" : settings.size() + " members";
     }
 
     /// Reports to the fault schedule whether the store is serving.
-    record StoreAvailability(FaultyCluster cluster, StoreFaults faults, Recording recording)
+    record StoreAvailability(LocalCluster cluster, StoreFaults faults, Recording recording)
             implements SystemUnderFaults {
         @Override
         public boolean isDue() {
@@ -186,18 +188,18 @@ public record StoreRound(
             if (recording.takeSpaceExceeded()) {
                 cluster.members().stream()
                         .filter(member -> !member.isClaimed())
-                        .forEach(member -> new MemberCalls(member).disarmSpaceAlarms());
+                        .forEach(member -> member.disarmSpaceAlarms());
             }
             return recording.servedSince(nanos);
         }
 
         @Override
         public Optional<String> stuckServer() {
-            StoreUnderTest store = cluster.settings().store();
+            ServerProgram store = cluster.settings().store();
             return cluster.unaffected().stream()
                     .filter(_ -> store.containsFaults())
-                    .filter(member -> !new MemberCalls(member).read(false).isAnswered())
-                    .map(FaultyMember::name)
+                    .filter(member -> !member.read(false).isAnswered())
+                    .map(LocalMember::name)
                     .findFirst();
         }
 

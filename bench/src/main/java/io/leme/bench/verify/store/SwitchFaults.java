@@ -3,6 +3,7 @@ package io.leme.bench.verify.store;
 import io.leme.bench.verify.FaultSpan;
 import io.leme.bench.verify.RoundRecorder;
 import io.leme.bench.verify.store.PromoteRun.Stage;
+import io.leme.testbed.fault.ClientFaults;
 import io.leme.testbed.fault.Fault;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.FaultType;
@@ -66,7 +67,9 @@ final class SwitchFaults {
                 Stream.of(
                                 named("source-", pair.source().faults().types(ofSource)),
                                 named("follower-", pair.follower().faults().types(kinds)),
-                                named("link-", pair.source().links().types(kinds)))
+                                named(
+                                        "link-",
+                                        ClientFaults.ofStandby(pair.source().links(), kinds)))
                         .filter(types -> !types.isEmpty())
                         .toList();
         for (int left = places.isEmpty() ? 0 : any(COUNTS); left > 0; left--) {

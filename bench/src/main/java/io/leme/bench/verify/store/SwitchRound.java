@@ -2,8 +2,9 @@ package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.bench.verify.RoundReport;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.ClusterSettings;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,8 +31,8 @@ public final class SwitchRound implements FaultCampaign.Round {
     /// @param rate the most requests for keys in a second
     /// @param bound within which each step has to end
     public record Settings(
-            StoreUnderTest first,
-            StoreUnderTest leme,
+            ServerProgram first,
+            ServerProgram leme,
             List<String> promoteCommand,
             List<Integer> sizes,
             Set<FaultKind> kinds,
@@ -60,8 +61,8 @@ public final class SwitchRound implements FaultCampaign.Round {
             throws IOException, InterruptedException {
         var random = new SplittableRandom(seed);
         var counts = new SwitchCounts();
-        FaultyClusterSettings source = cluster(settings.first, seed);
-        FaultyClusterSettings follower = cluster(settings.leme, seed / settings.sizes.size());
+        ClusterSettings source = cluster(settings.first, seed);
+        ClusterSettings follower = cluster(settings.leme, seed / settings.sizes.size());
         Recording recording;
         try (var pair = ClusterPair.start(source, follower, directory)) {
             recording = new Recording(StoreRound.readAll(pair.source().cluster(), settings.bound));
@@ -93,15 +94,16 @@ public final class SwitchRound implements FaultCampaign.Round {
                         recording, _ -> Optional.empty(), directory.resolve("history.log"));
         String title =
                 "%s of %d and leme of %d"
-                        .formatted(settings.first.program().name(), source.size(), follower.size());
+                        .formatted(settings.first.name(), source.size(), follower.size());
         return List.of(
                 recording.report(seed, title, () -> StoreAnomaly.injectAll(history, random)));
     }
 
-    private FaultyClusterSettings cluster(StoreUnderTest store, long turn) {
-        return new FaultyClusterSettings(
+    private ClusterSettings cluster(ServerProgram store, long turn) {
+        return new ClusterSettings(
                 store,
                 settings.sizes.get(Math.floorMod(turn, settings.sizes.size())),
+                Network.FAULTY,
                 ELECTION_TIMEOUT,
                 SNAPSHOT_COUNT,
                 settings.kinds.contains(FaultKind.FULL_DISK)

@@ -2,8 +2,7 @@ package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.store.PromoteRun.Stage;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.follow.FollowStatus;
@@ -67,7 +66,7 @@ final class SwitchScript {
         long from = System.nanoTime();
         try (var closer = new Closer()) {
             var watches = new ArrayList<LastingWatch>();
-            for (FaultyMember member : pair.follower().members()) {
+            for (LocalMember member : pair.follower().members()) {
                 if (!recording.hasViolations()) {
                     watches.add(closer.add(new LastingWatch(member, recording, settings.bound())));
                     watches.getLast().create();
@@ -159,15 +158,14 @@ final class SwitchScript {
     private boolean hasSettled() {
         if (settings.kinds().contains(FaultKind.FULL_DISK)) {
             Stream.of(pair.source(), pair.follower())
-                    .forEach(
-                            side -> new MemberCalls(side.members().getFirst()).disarmSpaceAlarms());
+                    .forEach(side -> side.members().getFirst().disarmSpaceAlarms());
         }
         // Asked before the reads too, because a fenced cluster that does not follow yet serves
         // them.
         Phase before = readStatus();
         return (before == Phase.FOLLOWING || before == Phase.PROMOTED)
                 && pair.follower().members().stream()
-                        .allMatch(member -> new MemberCalls(member).read(false).isAnswered())
+                        .allMatch(member -> member.read(false).isAnswered())
                 && readStatus() == before;
     }
 
@@ -182,18 +180,17 @@ final class SwitchScript {
     /// Writes to each member of the former source, which may pass the revision of the promotion
     /// only as a standby.
     void checkFence() throws IOException, InterruptedException {
-        for (FaultyMember member : pair.source().members()) {
+        for (LocalMember member : pair.source().members()) {
             var caller = new RoamingCaller(() -> List.of(member.endpoint()), recording, random);
-            await(member + " does not respond", () -> new MemberCalls(member).status().isPresent());
+            await(member + " does not respond", () -> member.status().isPresent());
             var _ = caller.send(Traffic.directWrite(recording));
             await(member + " does not tell its revision", () -> checkRevision(member));
         }
     }
 
     /// @return false if the member has not responded
-    private boolean checkRevision(FaultyMember member) {
-        Optional<Long> revision =
-                new MemberCalls(member).status().map(own -> own.getHeader().getRevision());
+    private boolean checkRevision(LocalMember member) {
+        Optional<Long> revision = member.status().map(own -> own.getHeader().getRevision());
         Optional<Phase> phase =
                 pair.source().isEtcd()
                         ? Optional.of(Phase.NONE)
@@ -218,7 +215,7 @@ final class SwitchScript {
         }
         counts.switches++;
         if (faults.begun().isEmpty()) {
-            List<String> names = pair.serving().stream().map(FaultyMember::name).toList();
+            List<String> names = pair.serving().stream().map(LocalMember::name).toList();
             counts.addWithoutFault(
                     recording.history().kvCalls().stream()
                             .filter(call ->

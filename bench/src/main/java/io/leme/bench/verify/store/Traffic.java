@@ -2,8 +2,8 @@ package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.verify.ClientThreads;
-import io.leme.testbed.cluster.FaultyMember;
 import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.KVGrpc;
@@ -70,7 +70,7 @@ final class Traffic implements AutoCloseable {
 
     /// Starts the clients of a store, of which one compacts it.
     static Traffic onStore(
-            Supplier<List<FaultyMember>> members,
+            Supplier<List<LocalMember>> members,
             Recording recording,
             int rate,
             SplittableRandom seeds) {
@@ -79,13 +79,13 @@ final class Traffic implements AutoCloseable {
         return traffic;
     }
 
-    static Supplier<List<GrpcEndpoint>> endpoints(Supplier<List<FaultyMember>> members) {
-        return () -> members.get().stream().map(FaultyMember::endpoint).toList();
+    static Supplier<List<GrpcEndpoint>> endpoints(Supplier<List<LocalMember>> members) {
+        return () -> members.get().stream().map(LocalMember::endpoint).toList();
     }
 
     /// Adds clients that have stayed at the source. They only write, because a fenced source serves
     /// stale reads.
-    void writeDirectly(Supplier<List<FaultyMember>> source) {
+    void writeDirectly(Supplier<List<LocalMember>> source) {
         for (int i = 0; i < DIRECT_CLIENTS; i++) {
             var caller = new RoamingCaller(endpoints(source), recording, seeds.split());
             clients.repeat(() -> {

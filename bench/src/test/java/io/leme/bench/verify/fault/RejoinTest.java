@@ -20,16 +20,15 @@ import io.leme.store.ratis.RatisNode;
 import io.leme.store.server.RatisSettingsFactory;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.Link;
-import io.leme.testbed.cluster.LinkProxy;
-import io.leme.testbed.cluster.MemberAddress;
-import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.cluster.SocketOwner;
 import io.leme.testbed.load.BackgroundLoad;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
@@ -37,14 +36,12 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Polling;
-import io.leme.testbed.load.Target;
 import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -53,11 +50,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,56 +75,56 @@ class RejoinTest {
 
     private final Path logs = Path.of("target", "rejoin").toAbsolutePath();
     private final Path data = logs.resolve("data");
-    private final List<MemberAddress> members = new ArrayList<>();
-    private final List<LinkProxy> proxies = new ArrayList<>();
-    private final Map<Integer, ServerProcess> processes = new ConcurrentHashMap<>();
-    private final Link down = new Link();
-    private final Link up = new Link();
+    private final List<Link> down = new ArrayList<>();
+    private final List<Link> up = new ArrayList<>();
+    private LocalCluster cluster;
     private final long beganNanos = System.nanoTime();
 
     @BeforeEach
     void startFilledMembers() throws Exception {
-        DurableFiles.deleteTree(logs);
-        down.setBytesPerSecond(LINK_BYTES_PER_SECOND);
-        up.setBytesPerSecond(LINK_BYTES_PER_SECOND);
-        for (MemberAddress address : MemberAddress.free(3)) {
-            int member = members.size();
-            var proxy = new LinkProxy();
-            proxies.add(proxy);
-            members.add(address.behind(proxy.port()));
-            proxy.forwardTo(address.peerUrl().getPort(), port -> Optional.of(route(port, member)));
+        DataDirectory.delete(logs);
+        var program = ServerProgram.lemeOf(SourceTree.path("leme"), List.of());
+        cluster =
+                LocalCluster.found(
+                        ClusterSettings.plain(program, 3, Network.FAULTY),
+                        logs,
+                        "m",
+                        this::startFilled);
+    }
+
+    private void startFilled(LocalCluster prepared) throws IOException, InterruptedException {
+        cluster = prepared;
+        for (LocalMember other : cluster.others(member(WIPED))) {
+            down.add(cluster.link(other, member(WIPED)));
+            up.add(cluster.link(member(WIPED), other));
         }
+        links().forEach(link -> link.setBytesPerSecond(LINK_BYTES_PER_SECOND));
         restoreAll(fill());
         report("filled %d MB".formatted(DataDirectory.bytes(directory(0)) / 1_000_000));
-        for (int member = 0; member < members.size(); member++) {
-            start(member, "new");
-        }
-        for (int member = 0; member < members.size(); member++) {
-            awaitLine(member, "ready to serve client requests");
-        }
+        cluster.crashAndRestart();
     }
 
     @AfterEach
-    void stop() throws InterruptedException {
-        for (ServerProcess process : processes.values()) {
-            process.kill();
-        }
-        proxies.forEach(LinkProxy::close);
-        DurableFiles.deleteTree(data);
+    void stop() {
+        cluster.close();
+        cluster.members().forEach(member -> DataDirectory.delete(member.dataDirectory()));
+        DataDirectory.delete(data);
     }
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void aWipedMemberRejoinsWithOneCopy() throws Exception {
-        processes.get(WIPED).close();
-        DurableFiles.deleteTree(directory(WIPED));
+        cluster.stop(WIPED);
+        DataDirectory.delete(directory(WIPED));
         var keys = KeyGenerator.withDifferentValues("hot/", 10_000, WRITTEN_VALUE_BYTES);
         Measurement writes;
         try (var others = connect(WIPED);
                 var load =
                         BackgroundLoad.start(
                                 others, Loads.put(others, keys), new Pace.OpenLoop(500, 2000))) {
-            start(WIPED, "existing");
+            LocalMember wiped = member(WIPED);
+            wiped.setProgram(wiped.program().with("--initial-cluster-state=existing"));
+            wiped.start();
             cutTwice();
             awaitLine(WIPED, "this member is refilled");
             writes = load.stop();
@@ -148,21 +142,21 @@ class RejoinTest {
         assertThat(Files.readString(log(WIPED))).containsOnlyOnce("continuing from a checkpoint");
         // A small value is in the state up to three times.
         long written = 3 * (writes.operations() + writes.failures()) * WRITTEN_VALUE_BYTES;
-        assertThat(down.passedBytes() - written)
+        assertThat(downBytes() - written)
                 .as("bytes of a copy that resumes")
                 .isLessThan(STATE_BYTES * 11 / 10);
     }
 
     private void cutTwice() throws Exception {
-        await("a third is copied", () -> down.passedBytes() > STATE_BYTES / 3);
+        await("a third is copied", () -> downBytes() > STATE_BYTES / 3);
         long failures = countLines(WIPED, "fetching a checkpoint failed");
-        List.of(down, up).forEach(Link::cut);
+        links().forEach(Link::cut);
         await(
                 "the silence is noticed",
                 () -> countLines(WIPED, "fetching a checkpoint failed") > failures);
-        List.of(down, up).forEach(Link::heal);
-        await("two thirds are copied", () -> down.passedBytes() > STATE_BYTES * 2 / 3);
-        proxies.forEach(LinkProxy::closeConnections);
+        links().forEach(Link::heal);
+        await("two thirds are copied", () -> downBytes() > STATE_BYTES * 2 / 3);
+        cluster.members().forEach(member -> member.peerProxy().closeConnections());
     }
 
     /// Without a cluster, which would write each value six times.
@@ -199,7 +193,7 @@ class RejoinTest {
     private void restoreAll(Path source) throws IOException {
         try (Backend state = RocksBackend.open(source)) {
             StateRestore.DEFAULT.run(state);
-            for (int member = 0; member < members.size(); member++) {
+            for (int member = 0; member < cluster.size(); member++) {
                 Path home = directory(member);
                 var start =
                         (StoreSettings.Request.Start) StoreSettings.parse(flags(member), Map.of());
@@ -211,37 +205,31 @@ class RejoinTest {
                 MemberDirectory.mark(home, start.settings());
             }
         }
-        DurableFiles.deleteTree(source);
+        DataDirectory.delete(source);
     }
 
-    private LinkProxy.Route route(int clientPort, int server) {
-        if (server == WIPED) {
-            return new LinkProxy.Route(down, up);
-        }
-        LongStream wiped = Stream.ofNullable(processes.get(WIPED)).mapToLong(ServerProcess::pid);
-        return SocketOwner.find(clientPort, proxies.get(server).port(), wiped).isPresent()
-                ? new LinkProxy.Route(up, down)
-                : new LinkProxy.Route(new Link(), new Link());
+    private LocalMember member(int number) {
+        return cluster.members().get(number);
     }
 
-    private void start(int member, String clusterState) throws IOException {
-        var program = ServerProgram.lemeOf(SourceTree.path("leme"), List.of());
-        var command = new ArrayList<>(program.commandWithLibrariesIn(data.resolve("lib" + member)));
-        command.addAll(flags(member));
-        command.add("--initial-cluster-state=" + clusterState);
-        processes.put(member, ServerProcess.start(command, log(member)));
+    private List<Link> links() {
+        return Stream.concat(down.stream(), up.stream()).toList();
+    }
+
+    private long downBytes() {
+        return down.stream().mapToLong(Link::passedBytes).sum();
     }
 
     private List<String> flags(int member) {
-        var flags = new ArrayList<>(members.get(member).identityFlags(members, directory(member)));
-        flags.addAll(members.get(member).listenerFlags());
+        var flags = new ArrayList<>(cluster.identityFlags(member(member)));
+        flags.addAll(member(member).address().listenerFlags());
         return flags;
     }
 
     /// Each member first reads linearizably, so that it has the revision of the first.
     private List<Integer> hashes() throws Exception {
         var read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
-        try (var all = connect(members.size())) {
+        try (var all = connect(cluster.size())) {
             long revision = Long.MAX_VALUE;
             List<Future<HashKVResponse>> answers = new ArrayList<>();
             for (int member = 0; member < all.size(); member++) {
@@ -264,18 +252,18 @@ class RejoinTest {
     }
 
     private Connections connect(int count) {
-        List<URI> urls = members.stream().map(MemberAddress::clientUrl).toList();
-        return Connections.open(Target.plain(urls), count);
+
+        return Connections.open(cluster.target(), count);
     }
 
     private void awaitLine(int member, String text) throws Exception {
-        await(members.get(member).name() + ": " + text, () -> countLines(member, text) > 0);
+        await(member(member) + ": " + text, () -> countLines(member, text) > 0);
     }
 
     private long countLines(int member, String text) throws IOException {
-        assertThat(processes.values())
+        assertThat(cluster.members())
                 .as("members, which log to %s", logs)
-                .allMatch(ServerProcess::isAlive);
+                .allMatch(LocalMember::isAlive);
         return Files.readAllLines(log(member)).stream().filter(line -> line.contains(text)).count();
     }
 
@@ -290,7 +278,7 @@ class RejoinTest {
                 "%4.0f s, %5d MB over the link: %s%n"
                         .formatted(
                                 (System.nanoTime() - beganNanos) / 1e9,
-                                down.passedBytes() / 1_000_000,
+                                downBytes() / 1_000_000,
                                 what);
         System.out.print(line);
         Files.writeString(
@@ -301,10 +289,10 @@ class RejoinTest {
     }
 
     private Path directory(int member) {
-        return data.resolve(members.get(member).name());
+        return member(member).dataDirectory();
     }
 
     private Path log(int member) {
-        return logs.resolve(members.get(member).name() + ".log");
+        return member(member).process().log();
     }
 }

@@ -6,11 +6,12 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.fixtures.Programs;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.ratis.config.PeerIds;
+import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.DiskImage;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Polling;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -38,19 +39,21 @@ class VoteDurabilityTest {
     void aMemberGivesNoSecondVoteInATermAfterAPowerCut(@TempDir Path directory) throws Exception {
         Programs.require("mkfs.ext4");
         Assumptions.assumeTrue(DiskImage.isAvailable(directory), "disk images need root and loop");
-        var leme = StoreUnderTest.leme(ShortLivedJvm.options(), List.of());
-        var settings = new FaultyClusterSettings(leme, 3, Duration.ofSeconds(1), 1000, true, false);
-        try (var cluster = FaultyCluster.start(settings, directory)) {
-            List<FaultyMember> members = cluster.members();
-            FaultyMember voter = members.getFirst();
-            for (FaultyMember other : members.subList(1, members.size())) {
-                other.process().kill();
+        var leme = ServerProgram.leme(ShortLivedJvm.options());
+        var settings =
+                new ClusterSettings(
+                        leme, 3, Network.FAULTY, Duration.ofSeconds(1), 1000, true, false);
+        try (var cluster = LocalCluster.start(settings, directory, "m")) {
+            List<LocalMember> members = cluster.members();
+            LocalMember voter = members.getFirst();
+            for (LocalMember other : members.subList(1, members.size())) {
+                other.kill();
             }
             assertThat(Polling.until(BOUND, () -> vote(voter, members.get(1)).orElse(false)))
                     .isTrue();
 
             voter.disk().cutPower();
-            voter.process().kill();
+            voter.kill();
             voter.disk().restorePower();
             voter.start();
 
@@ -65,7 +68,7 @@ class VoteDurabilityTest {
     /// Asks in the name of a candidate whose log is ahead of all.
     ///
     /// @return whether the vote was granted; empty without an answer
-    private static Optional<Boolean> vote(FaultyMember voter, FaultyMember candidate) {
+    private static Optional<Boolean> vote(LocalMember voter, LocalMember candidate) {
         long clusterId = MemberDirectory.owner(voter.dataDirectory()).orElseThrow().clusterId();
         var request = RequestVoteRequestProto.newBuilder().setCandidateTerm(TERM);
         request.getCandidateLastEntryBuilder().setTerm(TERM - 1).setIndex(Long.MAX_VALUE);

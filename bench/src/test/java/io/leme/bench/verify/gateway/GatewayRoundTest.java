@@ -6,6 +6,7 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.InjectedAnomaly;
 import io.leme.bench.verify.RoundReport;
 import io.leme.testbed.fault.FaultKind;
+import io.leme.testbed.fault.GatewayFaultKind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;

@@ -6,7 +6,7 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.fixtures.Programs;
-import io.leme.testbed.cluster.StoreUnderTest;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,7 +35,7 @@ class StoreRoundTest {
     private static final Set<FaultKind> NEED_PROGRAMS =
             EnumSet.range(FaultKind.CLOCK_JUMP, FaultKind.POWER_CUT);
 
-    private final StoreUnderTest leme = StoreUnderTest.leme(ShortLivedJvm.options(), List.of());
+    private final ServerProgram leme = ServerProgram.leme(ShortLivedJvm.options());
 
     @TempDir Path directory;
 

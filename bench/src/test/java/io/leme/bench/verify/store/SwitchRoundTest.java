@@ -5,10 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.ClusterSettings;
+import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.cluster.StoreUnderTest;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.AlarmType;
@@ -37,7 +36,7 @@ class SwitchRoundTest {
     private static final long SEED = 20;
 
     private final List<String> options = ShortLivedJvm.options();
-    private final StoreUnderTest leme = StoreUnderTest.leme(options, List.of());
+    private final ServerProgram leme = ServerProgram.leme(options);
 
     @TempDir Path directory;
 
@@ -65,7 +64,7 @@ class SwitchRoundTest {
 
     @Test
     void aDisarmedFenceIsAViolation() throws Exception {
-        var single = FaultyClusterSettings.plain(leme, 1);
+        var single = ClusterSettings.plain(leme, 1, Network.FAULTY);
         try (var pair = ClusterPair.start(single, single, directory)) {
             var recording = new Recording(StoreRound.readAll(pair.source().cluster(), BOUND));
             var script =
@@ -81,7 +80,7 @@ class SwitchRoundTest {
             }
             assertThat(recording.report(1, "", List::of).violations()).isEmpty();
 
-            var source = new MemberCalls(pair.source().members().getFirst());
+            var source = pair.source().members().getFirst();
             Polling.until(
                     BOUND,
                     () -> {

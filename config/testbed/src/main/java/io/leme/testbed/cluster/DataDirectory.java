@@ -41,6 +41,17 @@ public record DataDirectory(Path path) implements AutoCloseable {
         }
     }
 
+    /// Copies a directory with its content.
+    ///
+    /// @param to must not exist
+    public static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> paths = Files.walk(from)) {
+            for (Path path : paths.toList()) {
+                Files.copy(path, to.resolve(from.relativize(path).toString()));
+            }
+        }
+    }
+
     /// Copies the files `*.log` to a directory, which it creates and returns.
     public Path copyLogsTo(Path kept) throws IOException {
         Files.createDirectories(kept);

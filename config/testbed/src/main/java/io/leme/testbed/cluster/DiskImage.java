@@ -2,6 +2,7 @@ package io.leme.testbed.cluster;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
@@ -16,16 +17,17 @@ import java.util.List;
 
 /// A file system in a file, which can be filled and can lose its power. It needs root.
 public final class DiskImage implements AutoCloseable {
-    private static final long BYTES = 512L << 20;
+    private static final long MEMBER_BYTES = 512L << 20;
     private static final long SMALLEST_STEP_BYTES = 4096;
 
     private final Path image;
     private final Path root;
     private final FileSystemType type;
+    private final long bytes;
 
     /// ext4 commits its journal by itself every five seconds; here it waits for a sync, so that a
     /// power cut loses as much as it may. Small file systems would get blocks of 1 KB.
-    enum FileSystemType {
+    private enum FileSystemType {
         EXT4("mkfs.ext4", "-qm0 -b4096", "loop,commit=300"),
         EXT4_WRITEBACK(
                 "mkfs.ext4", "-qm0 -b4096", "loop,commit=300,data=writeback,noauto_da_alloc"),
@@ -40,63 +42,71 @@ public final class DiskImage implements AutoCloseable {
             this.makerOptions = makerOptions;
             this.mountOptions = mountOptions;
         }
-
-        /// Numbers take the types in turn, with ext4 for one whose program is missing.
-        static FileSystemType of(int number) {
-            FileSystemType type = values()[number % values().length];
-            return SystemCommand.exists(type.maker) ? type : EXT4;
-        }
     }
 
-    private DiskImage(Path root, FileSystemType type) {
+    private DiskImage(Path root, FileSystemType type, long bytes) throws IOException {
         this.image = Path.of(root + ".image");
         this.root = root;
         this.type = type;
-    }
-
-    /// Mounts a new image on an empty directory.
-    static DiskImage mount(Path root, FileSystemType type) throws IOException {
-        var disk = new DiskImage(root, type);
-        try (var file = new RandomAccessFile(disk.image.toFile(), "rw")) {
-            file.setLength(BYTES);
+        this.bytes = bytes;
+        try (var file = new RandomAccessFile(image.toFile(), "rw")) {
+            file.setLength(bytes);
         }
         var command = new ArrayList<>(List.of(type.maker));
         command.addAll(List.of(type.makerOptions.split(" ")));
-        command.add(disk.image.toString());
+        command.add(image.toString());
         SystemCommand.run(command.toArray(String[]::new));
-        disk.mount();
-        return disk;
+        mount();
+    }
+
+    /// Mounts a new image with ext4 on an empty directory.
+    public static DiskImage mount(Path root, long bytes) throws IOException {
+        return new DiskImage(Files.createDirectories(root), FileSystemType.EXT4, bytes);
+    }
+
+    /// Members take the types in turn, with ext4 for one whose program is missing.
+    static DiskImage mountForMember(Path root, int number) throws IOException {
+        FileSystemType type = FileSystemType.values()[number % FileSystemType.values().length];
+        return new DiskImage(
+                root, SystemCommand.exists(type.maker) ? type : FileSystemType.EXT4, MEMBER_BYTES);
     }
 
     /// Tries to mount one below the directory.
-    public static boolean isAvailable(Path parent) throws IOException {
-        try (var data = DataDirectory.create(parent)) {
-            mount(Files.createDirectory(data.path().resolve("disk")), FileSystemType.EXT4).close();
+    public static boolean isAvailable(Path parent) {
+        try (var data = DataDirectory.create(parent);
+                var _ = mount(data.path().resolve("disk"), MEMBER_BYTES)) {
             return true;
         } catch (IOException withoutRootOrProgram) {
             return false;
         }
     }
 
+    public Path root() {
+        return root;
+    }
+
+    public long freeBytes() throws IOException {
+        return Files.getFileStore(root).getUsableSpace();
+    }
+
     /// Takes all free space but some bytes, as another program would.
     public void fill(long leftBytes) throws IOException {
         // XFS refuses all of a request that does not fit, and frees deleted files late.
         long filled = 0;
-        for (long step = BYTES / 2; step >= SMALLEST_STEP_BYTES; step /= 2) {
-            while (Files.getFileStore(root).getUsableSpace() - step >= leftBytes
-                    && growFiller(filled, step)) {
+        for (long step = bytes / 2; step >= SMALLEST_STEP_BYTES; step /= 2) {
+            while (freeBytes() - step >= leftBytes && growFiller(filled, step)) {
                 filled += step;
             }
         }
-        if (Files.getFileStore(root).getUsableSpace() > BYTES / 4) {
+        if (freeBytes() > bytes / 4) {
             throw new IOException("fallocate has not filled " + root);
         }
     }
 
-    private boolean growFiller(long offset, long bytes) {
+    private boolean growFiller(long offset, long length) {
         try {
             SystemCommand.run(
-                    "fallocate", "--offset=" + offset, "--length=" + bytes, filler().toString());
+                    "fallocate", "--offset=" + offset, "--length=" + length, filler().toString());
             return true;
         } catch (IOException full) {
             return false;
@@ -132,9 +142,13 @@ public final class DiskImage implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        SystemCommand.run("umount", "--lazy", root.toString());
-        Files.delete(image);
+    public void close() {
+        try {
+            SystemCommand.run("umount", "--lazy", root.toString());
+            Files.delete(image);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Linux' `FS_IOC_SHUTDOWN`, which ends all writes of a file system at once.

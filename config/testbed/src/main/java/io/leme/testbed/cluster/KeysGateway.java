@@ -1,5 +1,6 @@
 package io.leme.testbed.cluster;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
@@ -9,8 +10,9 @@ import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Target;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -42,7 +44,7 @@ record KeysGateway(LocalApiServer server, Target target) {
                         Optional.of(user.certificate()),
                         Optional.of(user.key()));
         int port = ServerPorts.next();
-        var target = new Target(List.of(URI.create("https://127.0.0.1:" + port)), Optional.of(tls));
+        var target = new Target(List.of(ServerPorts.url("https", port)), Optional.of(tls));
         List<String> flags =
                 store.tls().map(files -> "--etcd-cafile=" + files.trustedCa()).stream().toList();
         return Startup.run(closer -> {
@@ -54,7 +56,12 @@ record KeysGateway(LocalApiServer server, Target target) {
                     var connections = Connections.open(target, 1)) {
                 administrator.awaitStatus(
                         OutgoingRequest.post(BINDINGS, EDITOR), TIMEOUT, 201, 404, 503);
-                if (!Polling.until(TIMEOUT, () -> LocalCluster.answersRead(connections))) {
+                var endpoint = new GrpcEndpoint("gateway", connections);
+                var read =
+                        RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
+                if (!Polling.until(
+                        TIMEOUT,
+                        () -> endpoint.call(KVGrpc.getRangeMethod(), read, TIMEOUT).isAnswered())) {
                     var _ = connections.revision(TIMEOUT);
                 }
             } catch (StatusRuntimeException refused) {

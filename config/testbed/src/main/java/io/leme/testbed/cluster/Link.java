@@ -12,6 +12,7 @@ public final class Link {
     private static final long BURST_NANOS = 50_000_000;
 
     private volatile long delayNanos;
+    private volatile long extraNanos;
     private double nanosPerByte;
     private long freeAtNanos = System.nanoTime();
     private long passedBytes;
@@ -21,6 +22,11 @@ public final class Link {
     /// Sets the delay of all bytes that are sent from now on.
     public void setDelay(Duration delay) {
         delayNanos = delay.toNanos();
+    }
+
+    /// Sets what a fault adds to the delay.
+    public void setExtraDelay(Duration delay) {
+        extraNanos = delay.toNanos();
     }
 
     /// Limits all connections over this link together.
@@ -62,11 +68,11 @@ public final class Link {
 
     /// Whether the link is neither cut nor delayed.
     public boolean isUndisturbed() {
-        return !isCut() && delayNanos == 0;
+        return !isCut() && delayNanos() == 0;
     }
 
-    long delayNanos() {
-        return delayNanos;
+    public long delayNanos() {
+        return delayNanos + extraNanos;
     }
 
     synchronized void awaitWhole() throws InterruptedException {

@@ -20,26 +20,27 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs `leme up` or `leme gateway` on free loopback ports. Closing it stops the process, and
 /// releases the store and the temporary directory that were created for it.
-public final class LocalApiServer implements ApiServer {
+public final class LocalApiServer extends LocalServer implements ApiServer {
     /// Its name in the results.
     public static final String NAME = "leme";
 
     private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
     private final List<String> command;
-    private final Path home;
+
     private final Closer closer;
     private List<Long> storeIds = List.of();
-    private ServerProcess process;
+
     private long startNanos;
     private Map<Figure, Double> startFigures = Map.of();
 
     private LocalApiServer(List<String> command, Path home, Closer closer) throws IOException {
+        super(home);
         this.command = Stream.concat(command.stream(), Stream.of("--data-dir=" + home)).toList();
-        this.home = home;
+
         this.closer = closer;
-        this.process = launch();
-        closer.add("API server", () -> process.close());
+        start();
+        closer.add("API server", () -> process().close());
     }
 
     /// Starts `leme up` in a temporary directory below `parent`, and waits until it is ready.
@@ -100,8 +101,8 @@ public final class LocalApiServer implements ApiServer {
 
     private static List<String> gatewayCommand(
             List<URI> store, int port, List<String> javaOptions) {
-        String mainClass = "io.leme.launcher.GatewayMain";
-        var command = ServerProgram.lemeCommand(List.of("gateway"), mainClass, javaOptions);
+        var command =
+                ServerProgram.lemeCommand("io.leme.launcher.GatewayMain", javaOptions, "gateway");
         command.add(
                 "--etcd-servers="
                         + store.stream().map(URI::toString).collect(Collectors.joining(",")));
@@ -109,15 +110,11 @@ public final class LocalApiServer implements ApiServer {
         return command;
     }
 
-    private ServerProcess launch() throws IOException {
+    @Override
+    protected List<String> command() throws IOException {
         Files.deleteIfExists(file("kubeconfig"));
         startNanos = System.nanoTime();
-        return ServerProcess.start(command, Path.of(home + ".log"));
-    }
-
-    /// Starts a stopped server with its data, and returns before it is ready.
-    public void restart() throws IOException {
-        process = launch();
+        return command;
     }
 
     /// The server writes its kubeconfig when it begins to serve requests.
@@ -126,32 +123,21 @@ public final class LocalApiServer implements ApiServer {
     }
 
     public LocalApiServer awaitReady() throws IOException, InterruptedException {
-        process.awaitReady("the server in " + home, Polling.FAST, this::isReady);
+        process().awaitReady("the server in " + file(""), Polling.FAST, this::isReady);
         startFigures = ApiServer.readySince(startNanos, this);
         return this;
     }
 
-    /// The process of the latest start.
-    public ServerProcess process() {
-        return process;
-    }
-
-    /// A file in the data directory.
-    public Path file(String name) {
-        return home.resolve(name);
-    }
-
     /// Appends the end of the server's log to a message.
     public String explain(@Nullable String message) {
-        return message + "; the server's log ends with:\n" + process.logTail();
+        return message + "; the server's log ends with:\n" + process().logTail();
     }
 
     /// Heap size after a full collection; -1 if the JDK has no `jcmd`, or the process does not
     /// answer. Other servers can't be asked, because `jcmd` sends a signal that ends a Go program.
     public long liveHeapBytes() {
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        String text =
-                SystemCommand.output(jcmd, Long.toString(process.pid()), "GC.class_histogram");
+        String text = SystemCommand.output(jcmd, Long.toString(pid()), "GC.class_histogram");
         Matcher total = TOTAL_BYTES.matcher(text);
         return total.find() ? Long.parseLong(total.group(1)) : -1;
     }
@@ -163,7 +149,7 @@ public final class LocalApiServer implements ApiServer {
 
     @Override
     public List<Long> processIds() {
-        return Stream.concat(Stream.of(process.pid()), storeIds.stream()).toList();
+        return Stream.concat(Stream.of(pid()), storeIds.stream()).toList();
     }
 
     @Override

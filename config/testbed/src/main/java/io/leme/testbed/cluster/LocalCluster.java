@@ -1,115 +1,191 @@
 package io.leme.testbed.cluster;
 
-import io.grpc.StatusRuntimeException;
-import io.leme.testbed.load.Connections;
-import io.leme.testbed.load.Polling;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.PkiDirectory;
 import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
-/// Cluster of one to five processes of one server program, on loopback, with all data below one
-/// directory. If the program has a gateway, that is one more process, and the [#target].
+/// The members of one server program on loopback, and the links between them, with all data below
+/// one directory. If the program has a gateway, that is one more process, and the [#target].
 ///
-/// Any thread may read its state. Only one at a time may start, restart and close members.
+/// Thread-safe, if only one thread at a time starts and stops a member.
 public final class LocalCluster implements ProcessGroup, AutoCloseable {
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
-
-    private final ServerProgram program;
+    private final ClusterSettings settings;
     private final Path directory;
-    private final Optional<ClusterCertificates> certificates;
-    private final List<MemberAddress> addresses = new ArrayList<>();
-    private final List<LinkProxy> proxies = new ArrayList<>();
-    private final Link link = new Link();
-    private final List<ServerProcess> members = new CopyOnWriteArrayList<>();
+    private final String prefix;
+    private final Optional<Target.Tls> tls;
+    private final List<LocalMember> members = new CopyOnWriteArrayList<>();
+    private final AtomicInteger created = new AtomicInteger();
+    private final Link sharedLink = new Link();
+    private final Map<List<LocalMember>, Link> links = new ConcurrentHashMap<>();
+    private final Map<List<LocalMember>, Link> firewalls = new ConcurrentHashMap<>();
     private volatile Optional<KeysGateway> gateway = Optional.empty();
-    private Duration readyAfter = Duration.ZERO;
-    private double cpuSecondsUntilReady;
+    private volatile Duration readyAfter = Duration.ZERO;
+    private volatile double cpuSecondsUntilReady;
 
     /// How clients and members are connected.
     public enum Network {
         PLAIN,
         TLS,
         /// TLS, with a proxy in front of each peer port for [#setRoundTrip].
-        PROXIED
+        PROXIED,
+        /// Plain text, with proxies that find out which member has opened a connection. So each
+        /// direction between two members is a [Link] of its own, without root. Needs Linux.
+        FAULTY;
+
+        boolean hasProxies() {
+            return this == PROXIED || this == FAULTY;
+        }
     }
 
-    private LocalCluster(ServerProgram program, Path directory, Network network) {
-        this.program = program;
+    private LocalCluster(ClusterSettings settings, Path directory, String prefix) {
+        this.settings = settings;
         this.directory = directory;
-        this.certificates =
-                network == Network.PLAIN
-                        ? Optional.empty()
-                        : Optional.of(ClusterCertificates.create(directory.resolve("pki")));
+        this.prefix = prefix;
+        boolean secure = settings.network() == Network.TLS || settings.network() == Network.PROXIED;
+        tls = secure ? Optional.of(createCertificates(directory.resolve("pki"))) : Optional.empty();
     }
 
-    /// Starts `size` members, and returns when each answers a linearizable read.
+    /// Starts the members `m1`, `m2` and so on, and returns when each answers a linearizable read.
+    /// Each logs to `NAME.log` in the directory.
     public static LocalCluster start(
             ServerProgram program, int size, Path directory, Network network)
             throws IOException, InterruptedException {
+        return start(ClusterSettings.plain(program, size, network), directory, "m");
+    }
+
+    /// @param prefix of the members' names
+    public static LocalCluster start(ClusterSettings settings, Path directory, String prefix)
+            throws IOException, InterruptedException {
+        return found(settings, directory, prefix, LocalCluster::startAll);
+    }
+
+    /// Restores the members `r1`, `r2` and so on from a snapshot, and starts them as [#start] does.
+    public static LocalCluster restore(ClusterSettings settings, Path directory, Path snapshot)
+            throws IOException, InterruptedException {
+        return found(settings, directory, "r", cluster -> cluster.restoreInPlace(snapshot));
+    }
+
+    /// The first start of members that have their addresses and flags.
+    public interface FirstStart {
+        void run(LocalCluster cluster) throws IOException, InterruptedException;
+    }
+
+    public static LocalCluster found(
+            ClusterSettings settings, Path directory, String prefix, FirstStart start)
+            throws IOException, InterruptedException {
         return Startup.run(closer -> {
-            var cluster = closer.add(new LocalCluster(program, directory, network));
-            for (MemberAddress free : MemberAddress.free(size)) {
-                MemberAddress address = network == Network.PROXIED ? cluster.addProxy(free) : free;
-                cluster.addresses.add(network == Network.PLAIN ? address : address.withTls());
+            var cluster = closer.add(new LocalCluster(settings, directory, prefix));
+            for (int i = 0; i < settings.size(); i++) {
+                cluster.members.add(cluster.createMember());
             }
-            cluster.startAll();
+            cluster.members.forEach(member -> cluster.configure(member, List.of()));
+            start.run(cluster);
             return cluster;
         });
     }
 
-    private MemberAddress addProxy(MemberAddress member) throws IOException {
-        proxies.add(new LinkProxy());
-        proxies.getLast().forwardTo(member.peerUrl().getPort(), link);
-        return member.behind(proxies.getLast().port());
+    /// Writes the files that are missing: an authority, and one pair for both ports of all members.
+    ///
+    /// @return what clients need
+    public static Target.Tls createCertificates(Path directory) {
+        var keys = PkiDirectory.open(directory, Clock.systemUTC(), new SecureRandom());
+        var _ =
+                keys.identity(
+                        "member",
+                        CertificateProfile.peer("member", List.of("localhost", "127.0.0.1")));
+        return new Target.Tls(keys.authorityCertificate(), Optional.empty(), Optional.empty());
     }
 
-    /// Changes the round trip between any two members, also on open connections.
-    public void setRoundTrip(Duration roundTrip) {
-        if (proxies.isEmpty()) {
-            throw new IllegalStateException("the cluster was started without proxies");
+    private LocalMember createMember() throws IOException {
+        int number = created.incrementAndGet();
+        var member = new LocalMember(settings, directory.resolve(prefix + number), number, tls);
+        if (settings.network().hasProxies()) {
+            member.peerProxy()
+                    .forwardTo(member.address().peerUrl().getPort(), port -> route(port, member));
         }
-        link.setDelay(roundTrip.dividedBy(2));
+        return member;
+    }
+
+    private Optional<LinkProxy.Route> route(int clientPort, LocalMember server) {
+        if (settings.network() == Network.PROXIED) {
+            return Optional.of(new LinkProxy.Route(sharedLink, sharedLink));
+        }
+        return SocketOwner.find(clientPort, server.peerProxy().port(), members)
+                .map(client ->
+                        new LinkProxy.Route(
+                                link(client, server),
+                                link(server, client),
+                                firewall(client, server)));
+    }
+
+    private void configure(LocalMember member, List<String> more) {
+        var flags = new ArrayList<>(identityFlags(member));
+        Stream.of(member.address().listenerFlags(), settings.flags(), more).forEach(flags::addAll);
+        if (tls.isPresent()) {
+            for (String port : List.of("--", "--peer-")) {
+                flags.add(port + "cert-file=" + directory.resolve("pki/member.crt"));
+                flags.add(port + "key-file=" + directory.resolve("pki/member.key"));
+            }
+            flags.add("--peer-trusted-ca-file=" + tls.get().trustedCa());
+            flags.add("--peer-client-cert-auth");
+        }
+        member.setFlags(flags);
+    }
+
+    public List<String> identityFlags(LocalMember member) {
+        List<MemberAddress> all = members.stream().map(LocalMember::address).toList();
+        return member.address().identityFlags(all, member.dataDirectory());
     }
 
     private void startAll() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        for (MemberAddress address : addresses) {
-            members.add(startMember(address));
+        for (LocalMember member : members) {
+            member.start();
         }
-        for (int number = 0; number < size(); number++) {
-            awaitReady(number);
+        for (LocalMember member : members) {
+            member.awaitReady();
         }
-        if (program.kind() == ServerProgram.Kind.GATEWAY && gateway.isEmpty()) {
+        if (settings.store().kind() == ServerProgram.Kind.GATEWAY && gateway.isEmpty()) {
             Path home = directory.resolve("gateway");
             gateway =
-                    Optional.of(KeysGateway.start(home, memberTarget(), program.gatewayOptions()));
+                    Optional.of(KeysGateway.start(home, target(), settings.store().javaOptions()));
         }
         readyAfter = Duration.ofNanos(System.nanoTime() - start);
         cpuSecondsUntilReady = cpuSeconds();
     }
 
-    private ServerProcess startMember(MemberAddress self) throws IOException {
-        Path libraries = directory.resolve(self.name() + ".lib");
-        List<String> command = new ArrayList<>(program.commandWithLibrariesIn(libraries));
-        command.addAll(self.identityFlags(addresses, directory.resolve(self.name())));
-        command.addAll(self.listenerFlags());
-        certificates.ifPresent(files -> command.addAll(files.memberFlags()));
-        return ServerProcess.start(command, directory.resolve(self.name() + ".log"));
+    /// Kills all members, starts them again with their data, and returns when each responds.
+    public void crashAndRestart() throws IOException, InterruptedException {
+        members.forEach(LocalMember::kill);
+        startAll();
     }
 
-    /// Kills all members, starts them again with their data, and returns when each of them
-    /// responds.
-    public void crashAndRestart() throws IOException, InterruptedException {
-        members.forEach(ServerProcess::kill);
-        members.clear();
+    /// Kills all members, and restores them at their addresses, without a bump of the revision.
+    public void restoreInPlace(Path snapshot) throws IOException, InterruptedException {
+        members.forEach(LocalMember::kill);
+        for (LocalMember member : members) {
+            DataDirectory.delete(member.dataDirectory());
+            configure(member, List.of());
+            var command = new ArrayList<>(settings.store().snapshotCommand());
+            command.addAll(List.of("restore", snapshot.toString()));
+            command.addAll(identityFlags(member));
+            SystemCommand.run(command.toArray(String[]::new));
+        }
         startAll();
     }
 
@@ -120,32 +196,116 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
 
     /// Stops one member with SIGTERM, and kills it if it has not exited after ten seconds.
     public void stop(int number) {
-        members.get(number).close();
+        members.get(number).process().close();
     }
 
     /// Starts a killed or stopped member with its data, and returns when it responds.
     public void restart(int number) throws IOException, InterruptedException {
-        members.set(number, startMember(addresses.get(number)));
-        awaitReady(number);
+        members.get(number).start();
+        members.get(number).awaitReady();
     }
 
-    private void awaitReady(int number) throws IOException, InterruptedException {
-        ServerProcess member = members.get(number);
-        URI url = addresses.get(number).clientUrl();
-        member.awaitReady(program.name(), Polling.FAST, () -> ServerPorts.acceptsConnections(url));
-        // Connects only now, because gRPC retries a refused connection after a second.
-        try (var connections =
-                Connections.open(new Target(List.of(url), memberTarget().tls()), 1)) {
-            member.awaitReady(program.name(), Polling.FAST, () -> answersRead(connections));
-        }
+    /// Prepares a claimed member that will join the present ones. The cluster is not told of it.
+    public LocalMember prepareJoiner() throws IOException {
+        LocalMember joiner = createMember();
+        var _ = joiner.tryClaim();
+        members.add(joiner);
+        configure(joiner, List.of("--initial-cluster-state=existing"));
+        return joiner;
     }
 
-    static boolean answersRead(Connections member) {
-        try {
-            return member.revision(READ_TIMEOUT) >= 0;
-        } catch (StatusRuntimeException _) {
-            return false;
+    /// Ends a member that the cluster has removed.
+    public void discard(LocalMember member) {
+        members.remove(member);
+        member.close();
+    }
+
+    public ClusterSettings settings() {
+        return settings;
+    }
+
+    /// With those that join and leave.
+    public List<LocalMember> members() {
+        return List.copyOf(members);
+    }
+
+    public int size() {
+        return members.size();
+    }
+
+    public List<LocalMember> others(LocalMember member) {
+        return members.stream().filter(other -> !other.equals(member)).toList();
+    }
+
+    /// The members that no fault has claimed.
+    public List<LocalMember> unclaimed() {
+        return members.stream().filter(member -> !member.isClaimed()).toList();
+    }
+
+    /// An unclaimed member that reports that it leads.
+    public Optional<LocalMember> leader() {
+        return unclaimed().stream().filter(LocalMember::leads).findFirst();
+    }
+
+    /// See [LocalServer#supervise].
+    public Optional<String> supervise() throws IOException {
+        return LocalServer.supervise(members);
+    }
+
+    /// Changes the round trip between any two members, also on open connections.
+    public void setRoundTrip(Duration roundTrip) {
+        if (settings.network() != Network.PROXIED) {
+            throw new IllegalStateException("the cluster was started without proxies");
         }
+        sharedLink.setDelay(roundTrip.dividedBy(2));
+    }
+
+    /// The way of all bytes from one member to another, whichever has opened the connection.
+    public Link link(LocalMember from, LocalMember to) {
+        return links.computeIfAbsent(List.of(from, to), _ -> new Link());
+    }
+
+    /// The firewalls of the connections that the others open to the peer port of a member.
+    public List<Link> inbound(LocalMember member) {
+        return others(member).stream().map(other -> firewall(other, member)).toList();
+    }
+
+    /// The firewalls of the connections that a member opens to the peer ports of the others.
+    public List<Link> outbound(LocalMember member) {
+        return others(member).stream().map(other -> firewall(member, other)).toList();
+    }
+
+    private Link firewall(LocalMember client, LocalMember server) {
+        return firewalls.computeIfAbsent(List.of(client, server), _ -> new Link());
+    }
+
+    /// The members that no fault affects. There are none while a link is cut or delayed, because it
+    /// may be the one to the leader.
+    public List<LocalMember> unaffected() {
+        return links.values().stream().allMatch(Link::isUndisturbed) ? unclaimed() : List.of();
+    }
+
+    /// Whether a majority of the members is unclaimed, and each of these reaches each other one.
+    public boolean hasConnectedQuorum() {
+        List<LocalMember> all = members();
+        List<LocalMember> working = all.stream().filter(member -> !member.isClaimed()).toList();
+        return hasClique(working, all.size() / 2 + 1);
+    }
+
+    private boolean hasClique(List<LocalMember> candidates, int size) {
+        for (int i = 0; i < candidates.size(); i++) {
+            LocalMember first = candidates.get(i);
+            List<LocalMember> connected =
+                    candidates.stream()
+                            .skip(i + 1L)
+                            .filter(other ->
+                                    !link(first, other).isCut() && !link(other, first).isCut())
+                            .toList();
+            if (hasClique(connected, size - 1)) {
+                return true;
+            }
+        }
+        return size == 0;
     }
 
     /// The time from the start of the first process until every member responded, at the last start
@@ -159,23 +319,17 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         return cpuSecondsUntilReady;
     }
 
-    /// The number of members.
-    public int size() {
-        return members.size();
-    }
-
     public boolean hasGateway() {
         return gateway.isPresent();
     }
 
     /// Where clients connect.
     public Target target() {
-        return gateway.map(KeysGateway::target).orElseGet(this::memberTarget);
+        return gateway.map(KeysGateway::target).orElseGet(() -> new Target(clientUrls(), tls));
     }
 
-    private Target memberTarget() {
-        List<URI> urls = addresses.stream().map(MemberAddress::clientUrl).toList();
-        return new Target(urls, certificates.map(ClusterCertificates::ofClients));
+    public List<URI> clientUrls() {
+        return members.stream().map(member -> member.address().clientUrl()).toList();
     }
 
     /// Free space of the file system with the members' data, in bytes.
@@ -189,22 +343,29 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     }
 
     public Path dataDirectory(int number) {
-        return directory.resolve(addresses.get(number).name());
+        return members.get(number).dataDirectory();
     }
 
     @Override
     public List<Long> processIds() {
-        return Stream.concat(
-                        members.stream(), gateway.map(each -> each.server().process()).stream())
-                .map(ServerProcess::pid)
+        return Stream.concat(members.stream(), gateway.map(KeysGateway::server).stream())
+                .map(LocalServer::pid)
                 .toList();
     }
 
+    /// Kills the members of a faulty cluster, because they may be unable to stop.
     @Override
     public void close() {
         gateway.ifPresent(each -> each.server().close());
-        members.forEach(ServerProcess::requestStop);
-        members.forEach(ServerProcess::close);
-        proxies.forEach(LinkProxy::close);
+        if (settings.network() != Network.FAULTY) {
+            var running =
+                    members.stream()
+                            .filter(LocalMember::isAlive)
+                            .map(LocalMember::process)
+                            .toList();
+            running.forEach(ServerProcess::requestStop);
+            running.forEach(ServerProcess::close);
+        }
+        members.forEach(LocalMember::close);
     }
 }

@@ -1,9 +1,7 @@
 package io.leme.testbed.cluster;
 
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -12,32 +10,16 @@ import java.util.stream.Collectors;
 /// @param peerUrl where the member listens for its peers
 /// @param advertisedPeerUrl where its peers connect
 public record MemberAddress(String name, URI clientUrl, URI peerUrl, URI advertisedPeerUrl) {
-    /// The addresses of `count` members, on ports from [ServerPorts].
-    public static List<MemberAddress> free(int count) throws IOException {
-        List<MemberAddress> addresses = new ArrayList<>();
-        for (int i = 1; i <= count; i++) {
-            URI client = url(ServerPorts.next());
-            URI peer = url(ServerPorts.next());
-            addresses.add(new MemberAddress("m" + i, client, peer, peer));
-        }
-        return addresses;
+    /// An address on ports from [ServerPorts].
+    public static MemberAddress free(String name, String scheme) {
+        URI peer = ServerPorts.url(scheme, ServerPorts.next());
+        return new MemberAddress(name, ServerPorts.url(scheme, ServerPorts.next()), peer, peer);
     }
 
     /// The same member, which its peers reach through another loopback port.
-    public MemberAddress behind(int proxyPort) {
-        return new MemberAddress(name, clientUrl, peerUrl, url(proxyPort));
-    }
-
-    MemberAddress withTls() {
-        return new MemberAddress(name, https(clientUrl), https(peerUrl), https(advertisedPeerUrl));
-    }
-
-    private static URI https(URI url) {
-        return URI.create("https://" + url.getAuthority());
-    }
-
-    public MemberAddress named(String otherName) {
-        return new MemberAddress(otherName, clientUrl, peerUrl, advertisedPeerUrl);
+    MemberAddress behind(int proxyPort) {
+        return new MemberAddress(
+                name, clientUrl, peerUrl, ServerPorts.url(peerUrl.getScheme(), proxyPort));
     }
 
     /// The flags that name a member and its cluster. The server and `snapshot restore` take them.
@@ -59,9 +41,5 @@ public record MemberAddress(String name, URI clientUrl, URI peerUrl, URI adverti
                 "--listen-client-urls=" + clientUrl,
                 "--advertise-client-urls=" + clientUrl,
                 "--listen-peer-urls=" + peerUrl);
-    }
-
-    private static URI url(int port) {
-        return URI.create("http://127.0.0.1:" + port);
     }
 }

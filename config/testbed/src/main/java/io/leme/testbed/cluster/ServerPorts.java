@@ -1,7 +1,6 @@
 package io.leme.testbed.cluster;
 
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -15,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// one of those may take a port while its server is down. Each process uses a block of its own,
 /// which it reserves by listening on the block's first port until it ends.
 public final class ServerPorts {
-    private static final int FIRST_PORT = 18_000;
+    private static final int FIRST_PORT = 10_000;
     private static final int END_PORT = 30_000;
     private static final int BLOCK_SIZE = 500;
     private static final int CONNECT_MILLIS = 500;
@@ -26,7 +25,7 @@ public final class ServerPorts {
     private ServerPorts() {}
 
     /// A port on which nobody listens. It is given again only after all others of the block.
-    public static synchronized int next() throws IOException {
+    public static synchronized int next() {
         if (reservation == null) {
             reservation = reserveBlock();
         }
@@ -35,18 +34,18 @@ public final class ServerPorts {
             offset = offset % (BLOCK_SIZE - 1) + 1;
             try (ServerSocket probe = listen(block + offset)) {
                 return probe.getLocalPort();
-            } catch (BindException _) {
+            } catch (IOException _) {
                 // In use: try the next.
             }
         }
         throw noFreePort(block, block + BLOCK_SIZE);
     }
 
-    private static ServerSocket reserveBlock() throws IOException {
+    private static ServerSocket reserveBlock() {
         for (int block = FIRST_PORT; block < END_PORT; block += BLOCK_SIZE) {
             try {
                 return listen(block);
-            } catch (BindException _) {
+            } catch (IOException _) {
                 // Another process has this block.
             }
         }
@@ -57,8 +56,12 @@ public final class ServerPorts {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
     }
 
-    private static IOException noFreePort(int from, int end) {
-        return new BindException("no free port from %d to %d".formatted(from, end - 1));
+    private static IllegalStateException noFreePort(int from, int end) {
+        return new IllegalStateException("no free port from %d to %d".formatted(from, end - 1));
+    }
+
+    public static URI url(String scheme, int port) {
+        return URI.create(scheme + "://127.0.0.1:" + port);
     }
 
     /// Whether a connection to the port of a URL succeeds.

@@ -49,14 +49,19 @@ public record ServerProcess(Process process, Path log) implements AutoCloseable 
         }
     }
 
-    public String logTail() {
+    /// Has a character for each byte, because a killed process may leave half a one.
+    public String logText() {
         try {
-            List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
-            int from = Math.max(0, lines.size() - LOG_TAIL_LINES);
-            return String.join("\n", lines.subList(from, lines.size()));
+            return Files.readString(log, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "(its log cannot be read: " + e.getMessage() + ")";
         }
+    }
+
+    public String logTail() {
+        List<String> lines = logText().lines().toList();
+        return String.join(
+                "\n", lines.subList(Math.max(0, lines.size() - LOG_TAIL_LINES), lines.size()));
     }
 
     public void requestStop() {

@@ -5,11 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.stream.LongStream;
 
 /// Finds the process that has opened a TCP connection, in Linux' `/proc`.
-public final class SocketOwner {
+final class SocketOwner {
     private static final List<String> TABLES = List.of("self/net/tcp6", "self/net/tcp");
     private static final int LOCAL_FIELD = 1;
     private static final int REMOTE_FIELD = 2;
@@ -18,13 +16,14 @@ public final class SocketOwner {
     private SocketOwner() {}
 
     /// The candidate that has a connection between these local ports; none if it is closed.
-    public static OptionalLong find(int clientPort, int serverPort, LongStream candidates) {
-        Optional<Path> socket =
-                TABLES.stream()
-                        .flatMap(table -> inode(table, clientPort, serverPort).stream())
-                        .map(inode -> Path.of("socket:[" + inode + "]"))
-                        .findFirst();
-        return candidates.filter(pid -> socket.isPresent() && has(pid, socket.get())).findFirst();
+    static Optional<LocalMember> find(
+            int clientPort, int serverPort, List<LocalMember> candidates) {
+        return TABLES.stream()
+                .flatMap(table -> inode(table, clientPort, serverPort).stream())
+                .map(inode -> Path.of("socket:[" + inode + "]"))
+                .findFirst()
+                .flatMap(socket ->
+                        candidates.stream().filter(each -> has(each.pid(), socket)).findFirst());
     }
 
     private static Optional<String> inode(String table, int clientPort, int serverPort) {

@@ -9,23 +9,56 @@ import java.util.function.BooleanSupplier;
 /// A fault that has begun.
 ///
 /// @param target what it affects, for the report
-/// @param canEnd false while a step of it runs in the background
+/// @param canEnd false while it has to last, or a step of it runs in the background
 /// @param remedy ends it; a server that it starts need not be ready yet
-public record Fault(String target, BooleanSupplier canEnd, Step remedy) {
+/// @param upkeep keeps it up against a victim that has restarted or freed space
+/// @param evidence whether it shows now that it has reached its victim
+public record Fault(
+        String target, BooleanSupplier canEnd, Step remedy, Step upkeep, BooleanSupplier evidence) {
     public interface Step {
         void run() throws IOException, InterruptedException;
+
+        default Step then(Step next) {
+            return () -> {
+                run();
+                next.run();
+            };
+        }
     }
 
-    /// A fault that can be ended at any time.
+    /// A fault that can be ended at any time, needs no upkeep, and has no evidence.
     public static Fault of(Object target, Step remedy) {
-        return new Fault(target.toString(), () -> true, remedy);
+        return new Fault(target.toString(), () -> true, remedy, () -> {}, () -> false);
     }
 
     /// The same fault, which cannot end before that time is over.
     public Fault lasting(Duration least) {
         long endNanos = System.nanoTime() + least.toNanos();
+        return until(() -> System.nanoTime() - endNanos >= 0);
+    }
+
+    /// The same fault, which cannot end before the condition holds.
+    public Fault until(BooleanSupplier over) {
         return new Fault(
-                target, () -> System.nanoTime() - endNanos >= 0 && canEnd.getAsBoolean(), remedy);
+                target,
+                () -> over.getAsBoolean() && canEnd.getAsBoolean(),
+                remedy,
+                upkeep,
+                evidence);
+    }
+
+    /// The same fault, whose remedy has one more step.
+    public Fault followedBy(Step step) {
+        return new Fault(target, canEnd, remedy.then(step), upkeep, evidence);
+    }
+
+    /// The same fault, whose upkeep has one more step.
+    public Fault keptUpBy(Step step) {
+        return new Fault(target, canEnd, remedy, upkeep.then(step), evidence);
+    }
+
+    public Fault shownBy(BooleanSupplier sign) {
+        return new Fault(target, canEnd, remedy, upkeep, sign);
     }
 
     /// A fault that consists of work on a thread of its own. Its remedy interrupts unfinished work,
@@ -50,6 +83,6 @@ public record Fault(String target, BooleanSupplier canEnd, Step remedy) {
                         throw new IOException(task.exceptionNow());
                     }
                 };
-        return new Fault(target.toString(), task::isDone, remedy);
+        return of(target, remedy).until(task::isDone);
     }
 }

@@ -1,10 +1,8 @@
 package io.leme.testbed.fault;
 
 import io.leme.testbed.cluster.DiskImage;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.ShiftedClock;
-import io.leme.testbed.cluster.StoreUnderTest;
-import io.leme.testbed.cluster.SyscallInjection;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.Locale;
@@ -57,8 +55,7 @@ public enum FaultKind {
     /// The prerequisite of the fault that this machine or this store lacks, if any.
     ///
     /// @param directory for a trial
-    public Optional<String> missingPrerequisite(StoreUnderTest store, Path directory)
-            throws IOException {
+    public Optional<String> missingPrerequisite(ServerProgram store, Path directory) {
         return switch (this) {
             case SLOW_DISK, FAILED_SYNC ->
                     unless(SyscallInjection.isAvailable(), "strace, and the right to trace");
@@ -66,8 +63,7 @@ public enum FaultKind {
                     unless(DiskImage.isAvailable(directory), "root and mkfs.ext4");
             case CLOCK_JUMP ->
                     unless(
-                            store.product() == StoreUnderTest.Product.LEME
-                                    && ShiftedClock.isAvailable(),
+                            !store.isEtcd() && ShiftedClock.isAvailable(),
                             "libfaketime, and a store that is not written in Go");
             case BLOCKED_PORT -> unless(store.earlier().isEmpty(), "members of one release");
             case RELEASE_CHANGE -> unless(store.earlier().isPresent(), "--earlier");

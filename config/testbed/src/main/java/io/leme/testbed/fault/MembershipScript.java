@@ -1,8 +1,8 @@
 package io.leme.testbed.fault;
 
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyMember;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.MemberAddRequest;
 import io.leme.wire.rpc.MemberListRequest;
@@ -12,96 +12,130 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 
-/// Adds and removes members as an operator's script does: it repeats each step at one member after
-/// the other until it has succeeded, and accepts the error of a step that was already taken.
-final class MembershipScript {
+/// Replaces a member as an operator's script does: it repeats each step at one member after the
+/// other until it has succeeded, and accepts the error of a step that was already taken.
+///
+/// @param leaving claimed by the caller
+record MembershipScript(LocalCluster cluster, LocalMember leaving, boolean asLearner) {
     private static final int RETRY_MILLIS = 100;
 
-    private final FaultyCluster cluster;
-    private final FaultyMember leaving;
-    private final boolean asLearner;
-    private int attempts;
+    /// How long a damaged member that has started may answer clients.
+    private static final Duration DAMAGED_SERVICE = Duration.ofSeconds(1);
+
+    private static final Duration DAMAGED_START = Duration.ofSeconds(10);
+
+    /// A member may have exited once because it has asked the others during an election.
+    private static final int EXITS_UNTIL_STOPPED = 3;
 
     private interface Attempt {
-        boolean succeeds(MemberCalls calls) throws IOException;
+        boolean succeeds(LocalMember asked) throws IOException;
     }
 
-    /// @param leaving claimed by the caller
-    MembershipScript(FaultyCluster cluster, FaultyMember leaving, boolean asLearner) {
-        this.leaving = leaving;
-        this.cluster = cluster;
-        this.asLearner = asLearner;
+    void replace(boolean addsFirst) throws IOException, InterruptedException {
+        if (addsFirst) {
+            add();
+            remove();
+        } else {
+            remove();
+            add();
+        }
+    }
+
+    /// The damaged member may refuse to start, end or fail requests, but give no wrong answer.
+    void replaceUnlessRepaired(Fault damage) throws IOException, InterruptedException {
+        if (needsReplacement(damage)) {
+            leaving.kill();
+            replace(false);
+        } else {
+            leaving.release();
+        }
+    }
+
+    /// Waits until the member can read all its data or has stopped, so the fault of one that does
+    /// neither never ends. One that stops without naming a command is left to count as a crash. One
+    /// that has not noticed the damage is replaced, because it could while another is damaged.
+    private boolean needsReplacement(Fault damage) throws IOException, InterruptedException {
+        if (!cluster.settings().store().containsFaults()) {
+            Polling.until(
+                    DAMAGED_START, () -> !leaving.isAlive() || leaving.read(true).isAnswered());
+            leaving.process().awaitExit(DAMAGED_SERVICE);
+            return true;
+        }
+        int exits = 0;
+        while (!leaving.read(false).isAnswered() || !leaving.hash(0).isAnswered()) {
+            if (!leaving.isAlive() && cluster.hasConnectedQuorum()) {
+                if (++exits == EXITS_UNTIL_STOPPED) {
+                    return leaving.namedCommand().isPresent();
+                }
+                leaving.start();
+            }
+            Thread.sleep(Polling.NORMAL);
+        }
+        return !damage.canEnd().getAsBoolean();
     }
 
     /// Returns when the new member votes and serves.
-    void add() throws IOException, InterruptedException {
-        FaultyMember joiner = cluster.prepareJoiner();
-        repeat(calls -> announce(joiner, calls));
+    private void add() throws IOException, InterruptedException {
+        LocalMember joiner = cluster.prepareJoiner();
+        repeat(asked -> announce(joiner, asked));
         if (asLearner) {
-            repeat(calls -> {
-                keepRunning(joiner);
-                return promote(joiner, calls);
-            });
+            repeat(asked -> promote(running(joiner), asked));
         }
-        repeat(_ -> {
-            keepRunning(joiner);
-            return new MemberCalls(joiner).read(false).isAnswered();
-        });
+        repeat(_ -> running(joiner).read(false).isAnswered());
         joiner.release();
     }
 
-    void remove() throws IOException, InterruptedException {
+    private void remove() throws IOException, InterruptedException {
         var request = MemberRemoveRequest.newBuilder().setID(leaving.id()).build();
-        repeat(calls -> {
-            var outcome = calls.call(ClusterGrpc.getMemberRemoveMethod(), request);
+        repeat(asked -> {
+            var outcome = asked.call(ClusterGrpc.getMemberRemoveMethod(), request);
             return outcome.isAnswered() || outcome.failedWith("member not found");
         });
         // The member ends by itself, and its vote may be needed until then.
-        while (leaving.isAlive()) {
-            leaving.process().awaitExit(Duration.ofSeconds(1));
-        }
+        leaving.process().process().waitFor();
         cluster.discard(leaving);
     }
 
     /// Looks for the joiner in the list also after an error, because a voter that was added takes
     /// the quorum from a single member until it runs.
-    private boolean announce(FaultyMember joiner, MemberCalls calls) {
+    private boolean announce(LocalMember joiner, LocalMember asked) {
         String url = joiner.address().advertisedPeerUrl().toString();
         var request = MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(asLearner);
-        var _ = calls.call(ClusterGrpc.getMemberAddMethod(), request.build());
-        calls
-                .call(ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance())
-                .value()
-                .stream()
-                .flatMap(list -> list.getMembersList().stream())
+        var _ = asked.call(ClusterGrpc.getMemberAddMethod(), request.build());
+        var list =
+                asked.call(
+                        ClusterGrpc.getMemberListMethod(), MemberListRequest.getDefaultInstance());
+        list.value().stream()
+                .flatMap(response -> response.getMembersList().stream())
                 .filter(listed -> listed.getPeerURLsList().contains(url))
                 .forEach(listed -> joiner.setId(listed.getID()));
         return joiner.id() != 0;
     }
 
-    private static boolean promote(FaultyMember joiner, MemberCalls calls) {
+    private static boolean promote(LocalMember joiner, LocalMember asked) {
         var request = MemberPromoteRequest.newBuilder().setID(joiner.id()).build();
-        var outcome = calls.call(ClusterGrpc.getMemberPromoteMethod(), request);
+        var outcome = asked.call(ClusterGrpc.getMemberPromoteMethod(), request);
         return outcome.isAnswered()
                 || (outcome.failedWith("can only promote a learner member")
                         && !outcome.failedWith("in sync"));
     }
 
-    /// A joiner ends if it reaches no member that knows it.
-    private static void keepRunning(FaultyMember joiner) throws IOException {
+    /// Starts a joiner, which ends if it reaches no member that knows it.
+    private static LocalMember running(LocalMember joiner) throws IOException {
         if (!joiner.isAlive()) {
             joiner.start();
         }
+        return joiner;
     }
 
     private void repeat(Attempt attempt) throws IOException, InterruptedException {
-        while (true) {
-            List<FaultyMember> members = cluster.members();
+        for (int attempts = 0; ; attempts++) {
+            List<LocalMember> members = cluster.members();
             // An earlier fault of its disk may end it at any time, and the quorum may need it.
             if (members.contains(leaving)) {
-                var _ = leaving.supervise();
+                leaving.restartIfAllowed();
             }
-            if (attempt.succeeds(new MemberCalls(members.get(attempts++ % members.size())))) {
+            if (attempt.succeeds(members.get(attempts % members.size()))) {
                 return;
             }
             Thread.sleep(RETRY_MILLIS);

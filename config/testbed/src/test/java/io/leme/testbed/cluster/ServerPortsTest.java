@@ -15,7 +15,8 @@ class ServerPortsTest {
     @Test
     void membersGetDifferentPortsThatNoOutgoingConnectionTakes() throws IOException {
         List<Integer> ports = new ArrayList<>();
-        for (MemberAddress member : MemberAddress.free(100)) {
+        for (int i = 0; i < 100; i++) {
+            var member = MemberAddress.free("m" + i, "http");
             ports.add(member.clientUrl().getPort());
             ports.add(member.peerUrl().getPort());
         }

@@ -1,4 +1,4 @@
-package io.leme.testbed.cluster;
+package io.leme.testbed.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +15,7 @@ class FileDamageTest {
     @Test
     void aFlippedBitRemainsUntilTheFileIsRewritten() throws IOException {
         Path file = Files.writeString(directory.resolve("vote"), "term=4;");
-        var damage = FileDamage.inflict(FileDamage.Kind.FLIPPED, file, 5);
+        var damage = FileDamage.FLIPPED.applyAt(file, 5, 0);
         assertThat(file).hasContent("term=5;");
 
         Files.writeString(file, "term=5; and more");
@@ -27,7 +27,7 @@ class FileDamageTest {
     @Test
     void aCutFileThatIsSetAsideIsGoneAndIsNotDamagedAgain() throws IOException {
         Path file = Files.writeString(directory.resolve("vote"), "term=4;");
-        var damage = FileDamage.inflict(FileDamage.Kind.CUT, file, 5);
+        var damage = FileDamage.CUT.applyAt(file, 5, 0);
         assertThat(file).hasContent("term=");
         assertThat(damage.remains()).isTrue();
 

@@ -1,15 +1,15 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
-import io.leme.bench.verify.gateway.FaultyGateway;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.FaultyCluster;
-import io.leme.testbed.cluster.FaultyClusterSettings;
-import io.leme.testbed.cluster.FaultyMember;
+import io.leme.testbed.cluster.ClusterSettings;
+import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.Link;
-import io.leme.testbed.cluster.MemberCalls;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.Startup;
-import io.leme.testbed.cluster.StoreUnderTest;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /// Three members and a gateway, and the keys that they have acknowledged in all their cells.
-final class Testbed implements AutoCloseable {
+final class MatrixServers implements AutoCloseable {
     /// Small, so that a cell can afford the writes for a flush and a purge.
     private static final int SNAPSHOT_COUNT = 200;
 
@@ -36,30 +36,36 @@ final class Testbed implements AutoCloseable {
 
     private final MatrixPlan plan;
     private final Closer closer;
-    private final FaultyCluster cluster;
+    private final LocalCluster cluster;
     private final FaultyGateway gateway;
     private final ConfigMapRequests configMaps;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final AtomicLong names = new AtomicLong();
 
-    private Testbed(MatrixPlan plan, boolean diskImages, Path directory, Closer closer)
+    private MatrixServers(MatrixPlan plan, boolean diskImages, Path directory, Closer closer)
             throws IOException, InterruptedException {
         this.plan = plan;
         this.closer = closer;
-        StoreUnderTest store =
-                plan.isEtcd()
+        ServerProgram store =
+                plan.store().isEtcd()
                         ? plan.store().with("--snapshot-catchup-entries=" + SNAPSHOT_COUNT / 2)
                         : plan.store();
         var settings =
-                new FaultyClusterSettings(
-                        store, 3, Duration.ofSeconds(1), SNAPSHOT_COUNT, diskImages, false);
-        cluster = closer.add(FaultyCluster.start(settings, directory));
+                new ClusterSettings(
+                        store,
+                        3,
+                        Network.FAULTY,
+                        Duration.ofSeconds(1),
+                        SNAPSHOT_COUNT,
+                        diskImages,
+                        false);
+        cluster = closer.add(LocalCluster.start(settings, directory, "m"));
         // Its own warm-up would compete with the clients for minutes.
         var gatewayOptions = new ArrayList<>(plan.javaOptions());
         gatewayOptions.add("-Dleme.gateway.warmUp=false");
         gateway =
                 closer.add(
-                        new FaultyGateway(
+                        FaultyGateway.start(
                                 directory.resolve("gateway"),
                                 cluster.clientUrls(),
                                 gatewayOptions,
@@ -67,13 +73,14 @@ final class Testbed implements AutoCloseable {
         configMaps = closer.add(new ConfigMapRequests(gateway.server().awaitReady().endpoint()));
     }
 
-    static Testbed start(MatrixPlan plan, boolean diskImages, Path directory)
+    static MatrixServers start(MatrixPlan plan, boolean diskImages, Path directory)
             throws IOException, InterruptedException {
-        return Startup.run(closer -> new Testbed(plan, diskImages, directory, closer).warmUp());
+        return Startup.run(
+                closer -> new MatrixServers(plan, diskImages, directory, closer).warmUp());
     }
 
     /// Without it, the first cell would be compared with the medians of interpreted code.
-    private Testbed warmUp() throws IOException, InterruptedException {
+    private MatrixServers warmUp() throws IOException, InterruptedException {
         for (int i = 0; i < WARM_UP_REQUESTS; i++) {
             require("the gateway does not serve", this::createAndList);
         }
@@ -92,7 +99,7 @@ final class Testbed implements AutoCloseable {
         return plan;
     }
 
-    FaultyCluster cluster() {
+    LocalCluster cluster() {
         return cluster;
     }
 
@@ -105,7 +112,7 @@ final class Testbed implements AutoCloseable {
     }
 
     /// The number of acknowledged keys that a member lacks.
-    int lostKeys(FaultyMember member) throws IOException, InterruptedException {
+    int lostKeys(LocalMember member) throws IOException, InterruptedException {
         var lost = new HashSet<>(acknowledged);
         ByteString all = ByteString.copyFromUtf8("\0");
         var request =
@@ -113,8 +120,7 @@ final class Testbed implements AutoCloseable {
         require(
                 member + " does not list its keys",
                 () -> {
-                    var listed =
-                            new MemberCalls(member).call(KVGrpc.getRangeMethod(), request).value();
+                    var listed = member.call(KVGrpc.getRangeMethod(), request).value();
                     listed.ifPresent(range ->
                             range.getKvsList()
                                     .forEach(kv -> lost.remove(kv.getKey().toStringUtf8())));
@@ -124,54 +130,54 @@ final class Testbed implements AutoCloseable {
     }
 
     /// The member to which the gateway sends its requests, judged by the bytes of some reads.
-    FaultyMember memberOfGateway() throws InterruptedException {
-        List<Link> links = gateway.links();
-        long[] before = links.stream().mapToLong(Link::passedBytes).toArray();
+    LocalMember memberOfGateway() throws InterruptedException {
+        long[] before = IntStream.range(0, cluster.size()).mapToLong(this::passedBytes).toArray();
         for (int i = 0; i < LOCATING_READS; i++) {
             configMaps.readNamespace();
         }
         int busiest =
-                IntStream.range(0, links.size())
+                IntStream.range(0, cluster.size())
                         .boxed()
-                        .max(Comparator.comparingLong(i -> links.get(i).passedBytes() - before[i]))
+                        .max(Comparator.comparingLong(i -> passedBytes(i) - before[i]))
                         .orElseThrow();
         return cluster.members().get(busiest);
     }
 
-    boolean hasRole(FaultyMember member, VictimRole role) {
+    private long passedBytes(int member) {
+        return gateway.links().of(member).stream().mapToLong(Link::passedBytes).sum();
+    }
+
+    boolean hasRole(LocalMember member, VictimRole role) {
         return cluster.leader()
                 .filter(leader -> leader.equals(member) == (role == VictimRole.LEADER))
                 .isPresent();
     }
 
     /// Moves the leadership to or from a member, if necessary.
-    void assign(FaultyMember member, VictimRole role) throws IOException, InterruptedException {
-        FaultyMember next = role == VictimRole.LEADER ? member : cluster.others(member).getFirst();
+    void assign(LocalMember member, VictimRole role) throws IOException, InterruptedException {
+        LocalMember next = role == VictimRole.LEADER ? member : cluster.others(member).getFirst();
         require(
                 member + " does not become a " + role,
                 () -> {
                     if (hasRole(member, role)) {
                         return true;
                     }
-                    cluster.leader()
-                            .ifPresent(leader -> new MemberCalls(leader).moveLeaderTo(next));
+                    cluster.leader().ifPresent(leader -> leader.moveLeaderTo(next));
                     return false;
                 });
     }
 
     /// Appends enough entries for the members to flush their state and purge their log.
-    void advanceLog(FaultyMember through) throws IOException, InterruptedException {
+    void advanceLog(LocalMember through) throws IOException, InterruptedException {
         for (int i = 0; i < cluster.settings().entriesUntilPurge(); i++) {
             put(through, "filler", ByteString.EMPTY);
         }
     }
 
     /// Repeats a put until it succeeds.
-    void put(FaultyMember through, String key, ByteString value)
+    void put(LocalMember through, String key, ByteString value)
             throws IOException, InterruptedException {
-        require(
-                through + " takes no write",
-                () -> new MemberCalls(through).put(key, value).isAnswered());
+        require(through + " takes no write", () -> through.put(key, value).isAnswered());
         acknowledge(key);
     }
 

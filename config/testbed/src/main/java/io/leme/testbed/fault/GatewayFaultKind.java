@@ -1,4 +1,4 @@
-package io.leme.bench.verify.gateway;
+package io.leme.testbed.fault;
 
 import java.util.Locale;
 

@@ -11,21 +11,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
-class ProgramVersionTest {
+class ServerProgramTest {
     @TempDir private Path directory;
 
     @Test
-    void isReadFromTheOutputOfTheBinary() throws IOException {
+    void theTitleHasTheVersionThatTheBinaryPrints() throws IOException {
         Path binary = directory.resolve("store");
         Files.writeString(binary, "#!/bin/sh\necho 'store Version: 3.4.23'\n");
         assertThat(binary.toFile().setExecutable(true)).isTrue();
 
-        assertThat(ProgramVersion.of(List.of(binary.toString()))).isEqualTo(" 3.4.23");
+        assertThat(ServerProgram.etcd("etcd", binary.toString()).title()).isEqualTo("etcd 3.4.23");
     }
 
     @Test
-    void isEmptyForMissingBinariesAndLongerCommands() {
-        assertThat(ProgramVersion.of(List.of("/no/such/binary"))).isEmpty();
-        assertThat(ProgramVersion.of(List.of("leme", "store"))).isEmpty();
+    void missingBinariesAndLongerCommandsHaveNoVersion() {
+        assertThat(ServerProgram.etcd("etcd", "/no/such/binary").title()).isEqualTo("etcd");
+        assertThat(ServerProgram.leme(List.of()).title()).isEqualTo("leme");
     }
 }

@@ -1,30 +1,33 @@
 package io.leme.testbed.cluster;
 
+import io.leme.testbed.cluster.LocalCluster.Network;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The settings of a [FaultyCluster].
+/// The settings of a [LocalCluster]. Only a [Network#FAULTY] one passes its timeout and its
+/// snapshot count on, because benchmarks measure the defaults of each program.
 ///
 /// @param snapshotCount log entries between two snapshots of a member's state
 /// @param diskImages whether each member has a [DiskImage]
 /// @param fakeClocks whether each member has a [ShiftedClock]
-public record FaultyClusterSettings(
-        StoreUnderTest store,
+public record ClusterSettings(
+        ServerProgram store,
         int size,
+        Network network,
         Duration electionTimeout,
         int snapshotCount,
         boolean diskImages,
         boolean fakeClocks) {
-
     /// etcd's defaults, on ordinary disks and clocks.
-    public static FaultyClusterSettings plain(StoreUnderTest store, int size) {
-        return new FaultyClusterSettings(store, size, Duration.ofSeconds(1), 10_000, false, false);
+    public static ClusterSettings plain(ServerProgram store, int size, Network network) {
+        return new ClusterSettings(
+                store, size, network, Duration.ofSeconds(1), 10_000, false, false);
     }
 
-    public FaultyClusterSettings with(StoreUnderTest other) {
-        return new FaultyClusterSettings(
-                other, size, electionTimeout, snapshotCount, diskImages, fakeClocks);
+    public ClusterSettings with(ServerProgram other) {
+        return new ClusterSettings(
+                other, size, network, electionTimeout, snapshotCount, diskImages, fakeClocks);
     }
 
     /// Whether some seconds of writes lead to a purge of the log.
@@ -38,16 +41,18 @@ public record FaultyClusterSettings(
     }
 
     List<String> flags() {
+        if (network != Network.FAULTY) {
+            return List.of();
+        }
         var flags = new ArrayList<String>();
         flags.add("--election-timeout=" + electionTimeout.toMillis());
         flags.add("--heartbeat-interval=" + electionTimeout.toMillis() / 10);
         flags.add("--snapshot-count=" + snapshotCount);
         // Older versions of etcd lack these.
-        if (store.product() == StoreUnderTest.Product.LEME) {
+        if (!store.isEtcd()) {
             flags.add("--snapshot-catchup-entries=" + snapshotCount / 2);
             flags.add("--watch-progress-notify-interval=200ms");
         }
-        flags.addAll(store.flags());
         return flags;
     }
 }

@@ -1,0 +1,107 @@
+package io.leme.testbed.fault;
+
+import io.leme.testbed.cluster.FaultyGateway;
+import io.leme.testbed.cluster.Link;
+import io.leme.testbed.cluster.LocalServer;
+import io.leme.testbed.cluster.StoreLinks;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/// Begins faults at random on the clients of a store, gateways and standbys, and on their links.
+public final class ClientFaults {
+    private static final int MAX_STANDBY_DELAY_MILLIS = 200;
+    private static final Duration SHORTEST_STANDBY_FAULT = Duration.ofSeconds(1);
+
+    /// Longer than the pause between two recalculations of a quota.
+    private static final int MAX_GATEWAY_DELAY_MILLIS = 300;
+
+    private ClientFaults() {}
+
+    /// Those of the kinds that can happen to the links of a standby.
+    public static List<FaultType> ofStandby(StoreLinks links, Collection<FaultKind> kinds) {
+        return kinds.stream()
+                .filter(EnumSet.range(FaultKind.PARTITION, FaultKind.CONNECTION_RESET)::contains)
+                .sorted()
+                .map(kind -> new FaultType(kind.toString(), random -> begin(kind, links, random)))
+                .toList();
+    }
+
+    private static Optional<Fault> begin(FaultKind kind, StoreLinks links, RandomGenerator random) {
+        int member = random.nextInt(links.urls().size());
+        var delay = Duration.ofMillis(random.nextInt(MAX_STANDBY_DELAY_MILLIS));
+        Fault fault =
+                switch (kind) {
+                    case PARTITION -> Faults.cut("all", links.all());
+                    case ONE_SIDED_CUT ->
+                            random.nextBoolean()
+                                    ? Faults.cut("requests", links.requests())
+                                    : Faults.cut("responses", links.responses());
+                    case PARTIAL_CUT -> Faults.cut("member " + (member + 1), links.of(member));
+                    case DELAY -> Faults.delay("all", links.all(), () -> delay);
+                    case CONNECTION_RESET -> Faults.reset("all", links::closeConnections);
+                    default -> throw new IllegalArgumentException(kind + " is no fault of a link");
+                };
+        return Optional.of(fault.lasting(SHORTEST_STANDBY_FAULT));
+    }
+
+    /// @param longCut the least duration of [GatewayFaultKind#LONG_CUT]
+    public static List<FaultType> ofGateways(
+            List<FaultyGateway> gateways, Collection<GatewayFaultKind> kinds, Duration longCut) {
+        return kinds.stream()
+                .sorted()
+                .map(kind ->
+                        new FaultType(
+                                "gateway-" + kind,
+                                random -> begin(kind, gateways, longCut, random)))
+                .toList();
+    }
+
+    /// A gateway that is cut from one member gets no further fault, so that it reaches some member
+    /// of every quorum.
+    private static Optional<Fault> begin(
+            GatewayFaultKind kind,
+            List<FaultyGateway> gateways,
+            Duration longCut,
+            RandomGenerator random)
+            throws IOException {
+        List<FaultyGateway> free =
+                gateways.stream()
+                        .filter(each -> !each.server().isClaimed())
+                        .filter(each -> each.links().all().stream().noneMatch(Link::isCut))
+                        .toList();
+        if (free.isEmpty()) {
+            return Optional.empty();
+        }
+        FaultyGateway victim = free.get(random.nextInt(free.size()));
+        LocalServer server = victim.server();
+        StoreLinks links = victim.links();
+        int member = random.nextInt(links.urls().size());
+        int millis = random.nextInt(MAX_GATEWAY_DELAY_MILLIS);
+        return Optional.of(
+                switch (kind) {
+                    case KILL -> claiming(server, Faults.kill(server));
+                    case PAUSE -> claiming(server, Faults.pause(server));
+                    case CUT -> claiming(server, Faults.cut(server, links.all()));
+                    case LONG_CUT ->
+                            claiming(server, Faults.cut(server, links.all()).lasting(longCut));
+                    case PARTIAL_CUT ->
+                            Faults.cut(server + " from m" + (member + 1), links.of(member));
+                    case DELAY ->
+                            Faults.delay(
+                                    server + " by " + millis + " ms",
+                                    links.all(),
+                                    () -> Duration.ofMillis(millis));
+                    case CONNECTION_RESET -> Faults.reset(server, links::closeConnections);
+                });
+    }
+
+    private static Fault claiming(LocalServer victim, Fault fault) {
+        var _ = victim.tryClaim();
+        return fault.followedBy(victim::release);
+    }
+}
