@@ -3,6 +3,8 @@ package io.leme.bench;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ProcFiles;
 import io.leme.testbed.load.Phases;
+import io.leme.testbed.report.Results;
+import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -14,6 +16,8 @@ import java.util.stream.Stream;
 
 /// Base of the commands: reads the flags that they share, and writes their results.
 interface BenchCommand {
+    int MAX_VALUE_BYTES = 1_500_000;
+
     CommandLine line();
 
     default List<String> javaOptions() {
@@ -36,6 +40,14 @@ interface BenchCommand {
 
     default double seconds(String flag) {
         return line().seconds(flag).toNanos() / 1e9;
+    }
+
+    /// Prints the steps of a run, and returns the exit status: 1 if a step or a request has failed.
+    default int print(Results steps) {
+        System.out.printf("%s%n%s", steps.machine(), TextTable.byFigure(steps));
+        boolean failed =
+                steps.samples().stream().anyMatch(step -> step.measurement().failures() > 0);
+        return failed || !steps.problems().isEmpty() ? 1 : 0;
     }
 
     /// Writes a file of the output directory.

@@ -35,17 +35,18 @@ public final class BenchMain {
         System.exit(status);
     }
 
-    private static int run(CommandLine line) throws Exception {
+    static int run(CommandLine line) throws Exception {
         return switch (line.command().name()) {
             case "bench put" -> new LoadCommands(line).put();
             case "bench range" -> new LoadCommands(line).range();
             case "bench watch" -> new LoadCommands(line).watch();
             case "bench train" -> new StoreTraining(new LoadCommands(line)).run();
             case "bench compare" -> new CompareCommand(line).run();
-            case "bench cost" -> new StoreBenchmarks(line).cost();
+            case "bench cost" -> new CostCommand(line).run();
+            case "bench manual" -> new ManualCommand(line).run();
             case "bench growth" -> new GrowthCommand(line).run();
-            case "bench archive" -> new StoreBenchmarks(line).archive();
-            case "bench follow" -> new StoreBenchmarks(line).follow();
+            case "bench archive" -> new ArchiveCommand(line).run();
+            case "bench follow" -> new FollowCommand(line).run();
             case "bench gateway" -> new GatewayCommand(line).run();
             case "bench train-gateway" -> new GatewayCommand(line).train();
             case "bench cluster" -> new ClusterCommand(line).run();

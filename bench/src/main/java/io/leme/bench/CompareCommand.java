@@ -9,6 +9,7 @@ import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.HtmlPage;
 import io.leme.testbed.report.JsonLines;
+import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.TextTable;
 import java.time.Duration;
@@ -51,8 +52,11 @@ record CompareCommand(CommandLine line) implements BenchCommand {
                         line.isGiven("--scenarios")
                                 ? line.list("--scenarios")
                                 : List.of(DEFAULT_SCENARIOS.split(",")));
-        var comparison = new Comparison(programs, scenarios, plan, System.err::println, this::save);
-        Results results = comparison.run(machine() + "; " + conditions(programs));
+        var collector = new ResultCollector(System.err::println);
+        String machine = machine() + "; " + conditions(programs);
+        new Comparison(programs, plan, collector)
+                .run(scenarios, () -> save(collector.results(machine)));
+        Results results = collector.results(machine);
         System.out.print(text(results));
         System.out.println("Plots: " + outputDirectory().resolve(PAGE).toAbsolutePath());
         return results.problems().isEmpty() ? 0 : 1;

@@ -7,12 +7,12 @@ import io.leme.testbed.load.Load;
 import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
-import io.leme.testbed.load.Meter;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Target;
-import io.leme.testbed.load.WatchLoad;
+import io.leme.testbed.load.WatchStreams;
 import java.net.URI;
 import java.util.Locale;
+import java.util.Optional;
 
 /// The commands that send load to a running store.
 record LoadCommands(CommandLine line) implements BenchCommand {
@@ -32,11 +32,16 @@ record LoadCommands(CommandLine line) implements BenchCommand {
 
     int watch() throws InterruptedException {
         try (Connections connections = connect()) {
-            int watchers = line.number("--watchers");
-            return print(
-                    "events",
-                    WatchLoad.measure(
-                            connections, keyGenerator(), watchers, pace(), phases(), Meter.NONE));
+            var request = WatchStreams.ofPrefix(keyGenerator()).build();
+            try (var streams =
+                    WatchStreams.watch(connections, line.number("--watchers"), _ -> request)) {
+                streams.measure(phases());
+                Load puts = Loads.stampedPut(connections, keyGenerator());
+                Optional<String> failure =
+                        new LoadDriver(puts, pace(), phases()).run().firstFailure();
+                Measurement events = streams.measurement();
+                return print("events", failure.map(events::withFailure).orElse(events));
+            }
         }
     }
 

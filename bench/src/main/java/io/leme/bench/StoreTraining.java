@@ -9,10 +9,7 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.WatchLoad;
-import io.leme.wire.rpc.CompactionRequest;
-import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.testbed.load.WatchStreams;
 import io.leme.wire.rpc.SnapshotRequest;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +31,7 @@ record StoreTraining(LoadCommands options) {
     private static final int LISTS = 600;
     private static final int HEAVY_REQUESTS = 100;
     private static final int MAX_STEPS = 100;
-    private static final Phases STEP = new Phases(Duration.ZERO, Duration.ofMillis(500));
+    private static final Phases STEP = Phases.of(Duration.ofMillis(500));
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int BYTES_OF_VALUES = 1_000_000;
@@ -50,33 +47,19 @@ record StoreTraining(LoadCommands options) {
                 leadership.moveTo(leader);
                 load(connections);
                 heavyJobs(connections);
-                compact(connections);
+                // A write to a key with compacted history takes other branches, which the profile
+                // has to
+                // include.
+                connections.compact(connections.revision(TIMEOUT) * 3 / 4, TIMEOUT);
             }
             // The first member may have led from the start, and has then not taken over yet.
             leadership.moveTo(0);
-            save(connections);
+            connections
+                    .maintenance(TIMEOUT)
+                    .snapshot(SnapshotRequest.getDefaultInstance())
+                    .forEachRemaining(_ -> {});
         }
         return 0;
-    }
-
-    /// Compacts after each role, because a write to a key with compacted history takes other
-    /// branches, which the profile has to include.
-    private static void compact(Connections connections) {
-        var compaction =
-                CompactionRequest.newBuilder()
-                        .setRevision(connections.revision(TIMEOUT) * 3 / 4)
-                        .setPhysical(true);
-        var _ =
-                KVGrpc.newBlockingStub(connections.get(0))
-                        .withDeadlineAfter(TIMEOUT)
-                        .compact(compaction.build());
-    }
-
-    private static void save(Connections connections) {
-        MaintenanceGrpc.newBlockingStub(connections.get(0))
-                .withDeadlineAfter(TIMEOUT)
-                .snapshot(SnapshotRequest.getDefaultInstance())
-                .forEachRemaining(_ -> {});
     }
 
     private void load(Connections connections) throws InterruptedException {
@@ -103,9 +86,8 @@ record StoreTraining(LoadCommands options) {
     private void update(Connections connections, Updates updates) throws InterruptedException {
         KeyGenerator keys = keys(updates);
         int watchers = options.target().endpoints().size();
-        try (var _ = WatchLoad.withPreviousValues(connections, keys, watchers, STEP)) {
-            Load load = WatchLoad.updates(connections, keys);
-            run(load, updates.pace, updates.count);
+        try (var _ = WatchStreams.withPreviousValues(connections, keys, watchers)) {
+            run(Loads.updates(connections, keys, true), updates.pace, updates.count);
         }
     }
 

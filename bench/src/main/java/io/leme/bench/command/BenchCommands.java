@@ -53,7 +53,8 @@ public final class BenchCommands {
             requests per second for open, read and rolling-restart, and requests in flight
             for closed. `rolling-restart` alone means rolling-restart:2:1000:3000.
             beside:JOB measures a quiet client beside a heavy one. JOB is nobody, queue,
-            oldest, locks, names, large-puts or resumes; `beside` alone means all of them.
+            oldest, locks, names, pages, lists, snapshots, leases, prefixes, small-puts,
+            large-puts or resumes; `beside` alone means all of them.
             Other scenarios are KIND:MEMBERS:IN_FLIGHT[:SIZE], where KIND is put, put-open,
             rest-put, txn, get, range, range-stream, count, watch, watch-in-turn, watchers,
             catch-up, stalled-watch, keep-alive, large, failover, move-leader, start or
@@ -375,6 +376,19 @@ public final class BenchCommands {
             * --output-dir --output DIR = leme-bench-verify  Directory for the report and logs.
             """;
 
+    private static final String MANUAL =
+            """
+            Runs the benchmarks behind the tables of measurements.md, in about 90 minutes,
+            and prints Markdown. Exits with 1 if one has failed, after running the others.
+            $ leme bench manual --etcd ./etcd --tables latency,neighbours > tables.md
+            * --tables LIST  Any of latency, saturation, keys, failover, neighbours, stages,
+                serial-threads, standby, gateway, control-plane, history (default: all).
+            * --etcd PROGRAM = etcd  The etcd to compare with, of version 3.6 or 3.7.
+            --kubeconfig FILE  The kube-apiserver of the table `gateway` (default: none).
+            --start-with COMMAND  Shell command that runs it and its store in an empty directory.
+            --output-dir DIR = leme-bench-manual  Directory for the results of each benchmark.
+            """;
+
     private static final String CERTIFICATES =
             """
             Writes ca.crt, and member.crt and member.key for localhost and 127.0.0.1. They
@@ -417,70 +431,56 @@ public final class BenchCommands {
                     "bench",
                     "Run benchmarks and fault-injection tests",
                     "$ leme bench compare --scenarios put:3:256",
-                    new CommandSpec(
-                            "bench put",
+                    bench(
+                            "put",
                             "Measure puts on a running store",
                             "$ leme bench put --rate 5000 --duration 30s\n" + LOAD),
-                    new CommandSpec(
-                            "bench range", "Measure reads on a running store", RANGE + LOAD),
-                    new CommandSpec(
-                            "bench watch", "Measure watches on a running store", WATCH + LOAD),
-                    new CommandSpec(
-                            "bench compare", "Compare the store with etcd", COMPARE + SERVERS),
-                    new CommandSpec(
-                            "bench cost", "Count the resources used per put", COST + SERVERS),
-                    new CommandSpec(
-                            "bench growth", "Test how costs grow with size", GROWTH + SERVERS),
-                    new CommandSpec(
-                            "bench archive", "Measure the archive's lag", ARCHIVE + TEMP_DIR),
-                    new CommandSpec(
-                            "bench follow", "Measure the lag of a standby", FOLLOW + SERVERS),
-                    new CommandSpec(
-                            "bench gateway", "Measure the Kubernetes API", GATEWAY + SERVERS),
-                    new CommandSpec("bench cluster", "Simulate a large cluster", CLUSTER + SERVERS),
-                    new CommandSpec(
-                            "bench overload", "Test overload protection", OVERLOAD + SERVERS),
-                    new CommandSpec("bench soak", "Test for memory leaks", SOAK + SERVERS),
-                    new CommandSpec(
-                            "bench workloads", "Measure rollout times", WORKLOADS + SERVERS),
-                    new CommandSpec("bench history", "Measure history queries", HISTORY + SERVERS),
-                    new CommandSpec(
-                            "bench rig [COMMAND...]",
-                            "Run a cluster with real workers",
-                            RIG + SERVERS),
-                    new CommandSpec(
-                            "bench control-plane",
+                    bench("range", "Measure reads on a running store", RANGE + LOAD),
+                    bench("watch", "Measure watches on a running store", WATCH + LOAD),
+                    bench("compare", "Compare the store with etcd", COMPARE + SERVERS),
+                    bench("cost", "Count the resources used per put", COST + SERVERS),
+                    bench("growth", "Test how costs grow with size", GROWTH + SERVERS),
+                    bench("archive", "Measure the archive's lag", ARCHIVE + TEMP_DIR),
+                    bench("follow", "Measure the lag of a standby", FOLLOW + SERVERS),
+                    bench("gateway", "Measure the Kubernetes API", GATEWAY + SERVERS),
+                    bench("cluster", "Simulate a large cluster", CLUSTER + SERVERS),
+                    bench("overload", "Test overload protection", OVERLOAD + SERVERS),
+                    bench("soak", "Test for memory leaks", SOAK + SERVERS),
+                    bench("workloads", "Measure rollout times", WORKLOADS + SERVERS),
+                    bench("history", "Measure history queries", HISTORY + SERVERS),
+                    bench("rig [COMMAND...]", "Run a cluster with real workers", RIG + SERVERS),
+                    bench(
+                            "control-plane",
                             "Compare control planes on that cluster",
                             CONTROL_PLANE + SERVERS),
-                    new CommandSpec(
-                            "bench verify",
+                    bench(
+                            "verify",
                             "Test the store's consistency under faults",
                             VERIFY_STORE + CAMPAIGN + SERVERS,
-                            new CommandSpec(
-                                    "bench verify gateway",
+                            bench(
+                                    "verify gateway",
                                     "Test the gateway's consistency under faults",
                                     VERIFY_GATEWAY + CAMPAIGN + SERVERS),
-                            new CommandSpec(
-                                    "bench verify matrix",
+                            bench(
+                                    "verify matrix",
                                     "Measure service under each fault of one member",
                                     VERIFY_MATRIX + TEMP_DIR),
-                            new CommandSpec(
-                                    "bench verify calm",
+                            bench(
+                                    "verify calm",
                                     "Test that load is not taken for a fault",
                                     VERIFY_CALM + SERVERS)),
-                    new CommandSpec(
-                            "bench stages",
-                            "Measure the stages of put and watch",
-                            STAGES + TEMP_DIR),
-                    new CommandSpec("bench jmh [ARG...]", "Run the microbenchmarks", JMH),
-                    new CommandSpec("bench ceiling [-FLAG...]", "Run a no-op etcd server", CEILING),
-                    new CommandSpec(
-                            "bench certificates DIR", "Create test certificates", CERTIFICATES),
-                    new CommandSpec("bench train", "", LOAD),
-                    new CommandSpec(
-                            "bench train-gateway",
-                            "",
-                            "--kubeconfig --against FILE  A server to fill."));
+                    bench("stages", "Measure the stages of put and watch", STAGES + TEMP_DIR),
+                    bench("manual", "Measure all tables of the manual", MANUAL + TEMP_DIR),
+                    bench("jmh [ARG...]", "Run the microbenchmarks", JMH),
+                    bench("ceiling [-FLAG...]", "Run a no-op etcd server", CEILING),
+                    bench("certificates DIR", "Create test certificates", CERTIFICATES),
+                    bench("train", "", LOAD),
+                    bench("train-gateway", "", "--kubeconfig --against FILE  A server to fill."));
 
     private BenchCommands() {}
+
+    private static CommandSpec bench(
+            String usage, String summary, String text, CommandSpec... subcommands) {
+        return new CommandSpec("bench " + usage, summary, text, subcommands);
+    }
 }

@@ -7,66 +7,78 @@ import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.function.Consumer;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.DoubleSupplier;
 
-/// A running cluster of a server program, with the connections and the workload of one scenario.
-record ClusterUnderTest(
+/// A running cluster of a server program in a temporary directory, and connections to all members.
+///
+/// @param runs the number of loads that have run
+public record ClusterUnderTest(
         ServerProgram program,
         LocalCluster cluster,
         Connections connections,
-        Workload workload,
+        AtomicLong runs,
         Closer closer)
         implements AutoCloseable {
+    /// A quota that never ends a run. etcd's default is 2 GB.
+    public static final String LARGE_QUOTA = "--quota-backend-bytes=" + (100L << 30);
+
     /// The minimum; rounded up so that every member gets the same number.
     private static final int MIN_CONNECTIONS = 8;
 
-    /// Starts a cluster in a temporary directory below `parent`.
-    ///
-    /// @param usual the network to use, unless the scenario has its own
-    static ClusterUnderTest start(
-            ServerProgram program,
-            Scenario scenario,
-            Network usual,
-            Path parent,
-            Consumer<String> progress)
+    /// An idle member uses less, for heartbeats; a compaction uses a whole core.
+    private static final double MAX_IDLE_CORES_PER_MEMBER = 0.04;
+
+    private static final long IDLE_CHECK_MILLIS = 500;
+
+    public static ClusterUnderTest start(
+            ServerProgram program, int members, Network network, Path parent)
             throws IOException, InterruptedException {
-        int size = scenario.members();
-        Network network = networkOf(scenario.kind(), usual);
         return Startup.run(closer -> {
             Path data = closer.add(DataDirectory.create(parent)).path();
-            var cluster =
-                    closer.add(
-                            LocalCluster.start(withQuota(scenario, program), size, data, network));
-            int count = Math.ceilDiv(MIN_CONNECTIONS, size) * size;
+            var cluster = closer.add(LocalCluster.start(program, members, data, network));
+            int count = Math.ceilDiv(MIN_CONNECTIONS, members) * members;
             var connections = closer.add(Connections.open(cluster.target(), count));
-            var workload = closer.add(Workloads.of(scenario, cluster, connections, progress));
-            return new ClusterUnderTest(program, cluster, connections, workload, closer);
+            return new ClusterUnderTest(program, cluster, connections, new AtomicLong(), closer);
         });
     }
 
-    private static Network networkOf(ScenarioKind kind, Network usual) {
-        if (kind.isProduction()) {
-            return Network.PROXIED;
-        }
-        return kind == ScenarioKind.REST_PUT ? Network.TLS : usual;
+    /// Each load begins far after the requests of the previous one, so that it does not repeat
+    /// their keys.
+    public LoadDriver driver(Load load, Pace pace, Phases phases) {
+        return new LoadDriver(load, pace, phases, runs.getAndIncrement() << 32);
     }
 
-    /// The same cluster with the prepared workload of a scenario that shares it. Only the original
-    /// is closed.
-    ClusterUnderTest preparedFor(Scenario scenario, Consumer<String> progress)
-            throws IOException, InterruptedException {
-        Workload next = Workloads.of(scenario, cluster, connections, progress);
-        next.prepare();
-        return new ClusterUnderTest(program, cluster, connections, next, closer);
-    }
-
-    /// Raises the quota for large stores and large values, because etcd's default is 2 GB.
-    private static ServerProgram withQuota(Scenario scenario, ServerProgram program) {
-        return scenario.kind() == ScenarioKind.LARGE || scenario.kind().isProduction()
-                ? program.with("--quota-backend-bytes=" + LargeStoreWorkload.QUOTA_BYTES)
-                : program;
+    /// Waits until clusters without load have finished the compactions and flushes that earlier
+    /// load has caused.
+    static void awaitIdle(List<LocalCluster> clusters, Duration timeout)
+            throws InterruptedException {
+        int members = clusters.stream().mapToInt(LocalCluster::size).sum();
+        DoubleSupplier cpuSeconds =
+                () -> clusters.stream().mapToDouble(LocalCluster::cpuSeconds).sum();
+        var _ =
+                members == 0
+                        || Polling.until(
+                                timeout,
+                                Duration.ZERO,
+                                () -> {
+                                    double before = cpuSeconds.getAsDouble();
+                                    Thread.sleep(IDLE_CHECK_MILLIS);
+                                    double cores =
+                                            (cpuSeconds.getAsDouble() - before)
+                                                    * 1000
+                                                    / IDLE_CHECK_MILLIS;
+                                    return cores < MAX_IDLE_CORES_PER_MEMBER * members;
+                                });
     }
 
     /// Stops the processes and deletes their data.

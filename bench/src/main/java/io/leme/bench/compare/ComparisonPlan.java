@@ -2,6 +2,7 @@ package io.leme.bench.compare;
 
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Phases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -34,6 +35,10 @@ public record ComparisonPlan(
         if (!measure.isPositive()) {
             throw new IllegalArgumentException("a measurement must be longer than 0");
         }
+    }
+
+    Phases phases() {
+        return new Phases(ramp, measure);
     }
 
     Duration warmUpOf(ServerProgram program) {

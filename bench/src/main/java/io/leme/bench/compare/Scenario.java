@@ -4,6 +4,7 @@ import io.leme.testbed.load.Pace;
 import io.leme.testbed.report.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,72 +47,31 @@ public record Scenario(
     private static final int MIN_WARM_UP_IN_FLIGHT = 64;
 
     public Scenario {
-        if (members != 1 && members != 3 && members != 5) {
-            throw new IllegalArgumentException("1, 3 or 5 members, not " + members);
-        }
-        if (load < 1 || size < 1) {
-            throw new IllegalArgumentException("the load and the size must be at least 1");
-        }
-        if (members < kind.minMembers()) {
-            throw new IllegalArgumentException(
-                    "%s needs %d members, not %d"
-                            .formatted(kind.word(), kind.minMembers(), members));
+        // After the loss of a leader, the others have to elect a new one.
+        if (members < 3 && kind.changesLeader()) {
+            throw new IllegalArgumentException(kind.word() + " needs 3 members, not " + members);
         }
     }
 
     /// All scenarios that the project publishes results of, in the order of its table.
-    private static final List<String> TABLE =
-            List.of(
-                    "open:0:100:3000",
-                    "open:2:100:3000",
-                    "open:2:300:3000",
-                    "open:2:1000:3000",
-                    "open:2:300:300",
-                    "open:2:300:30000",
-                    "open:10:1000:3000",
-                    "open:40:500:3000",
-                    "read:2:2000",
-                    "closed:0:256:256",
-                    "closed:0:64:30000",
-                    "rolling-restart",
-                    BESIDE,
-                    "put:3:256",
-                    "put:3:1000",
-                    "put:3:1",
-                    "put:1:256",
-                    "put-open:3:1000:70",
-                    "rest-put:3:256",
-                    "txn:3:256",
-                    "get:3:256",
-                    "range:3:8:10000",
-                    "range-stream:3:8:10000",
-                    "count:1:1:1000000",
-                    "watch:1:8:100",
-                    "watch:1:8:1000",
-                    "watch:1:8:4000",
-                    "watch:3:8:1000",
-                    "watch-in-turn:3:8:1000",
-                    "watchers:1:8:100000",
-                    "catch-up:1:8:1000000",
-                    "stalled-watch:3:256",
-                    "keep-alive:3:256",
-                    "large:1:256:20000000",
-                    "failover:3:5000:5",
-                    "move-leader:3:5000:100",
-                    "start:1:1",
-                    "start:3:1",
-                    "cold:3:256",
-                    "cold:1:256");
-
-    /// The most requests in flight.
-    int inFlight() {
-        return kind.hasRandomArrivals() ? MAX_OPEN_IN_FLIGHT : load;
-    }
+    private static final String TABLE =
+            """
+            open:0:100:3000 open:2:100:3000 open:2:300:3000 open:2:1000:3000
+            open:2:300:300 open:2:300:30000 open:10:1000:3000 open:40:500:3000 read:2:2000
+            closed:0:6:1000 closed:2:6:1000 closed:2:24:1000 closed:0:256:256 closed:0:64:30000
+            rolling-restart beside
+            put:3:256 put:3:1000 put:3:1 put:1:256 put-open:3:1000:70 rest-put:3:256 txn:3:256
+            get:3:256 range:3:8:10000 range-stream:3:8:10000 count:1:1:1000000
+            watch:1:8:100 watch:1:8:1000 watch:1:8:4000 watch:3:8:1000 watch-in-turn:3:8:1000
+            watchers:1:8:100000 catch-up:1:8:1000000 stalled-watch:3:256
+            keep-alive:3:256 large:1:256:20000000 failover:3:5000:5 move-leader:3:5000:100
+            start:1:1 start:3:1 cold:3:256 cold:1:256
+            """;
 
     /// The pace, for the kinds whose pace does not depend on the plan.
     Pace pace() {
         return kind.hasRandomArrivals()
-                ? new Pace.OpenLoop(load, inFlight(), Pace.Arrivals.RANDOM)
+                ? new Pace.OpenLoop(load, MAX_OPEN_IN_FLIGHT, Pace.Arrivals.RANDOM)
                 : new Pace.ClosedLoop(load, kind == ScenarioKind.WATCH_IN_TURN);
     }
 
@@ -129,39 +89,24 @@ public record Scenario(
                 && kind != ScenarioKind.ROLLING_RESTART;
     }
 
-    /// The number of operations in flight during the warm-up.
+    /// The closed loop of the warm-up of clusters that last for all rounds.
     ///
-    /// It is higher than in the measurement, because with one operation at a time a JVM would need
-    /// hours to reach the call counts at which it compiles. Watch scenarios keep their number: a
-    /// few puts already cause much work, and more would share log entries, so that the code for an
-    /// entry would stay uncompiled.
-    int warmUpInFlight() {
-        return switch (kind) {
-            case OPEN,
-                    CLOSED,
-                    READ,
-                    BESIDE,
-                    ROLLING_RESTART,
-                    PUT,
-                    PUT_OPEN,
-                    REST_PUT,
-                    TXN,
-                    GET,
-                    KEEP_ALIVE,
-                    RANGE,
-                    RANGE_STREAM,
-                    CATCH_UP,
-                    STALLED_WATCH ->
-                    Math.max(load, MIN_WARM_UP_IN_FLIGHT);
-            case WATCH, WATCH_IN_TURN, COUNT, WATCHERS, LARGE, FAILOVER, MOVE_LEADER, START, COLD ->
-                    load;
-        };
+    /// It has more in flight than the measurement, because with one operation at a time a JVM would
+    /// need hours to reach the call counts at which it compiles. Watch scenarios keep their number:
+    /// a few puts already cause much work, and more would share log entries, so that the code for
+    /// an entry would stay uncompiled.
+    Pace warmUpPace() {
+        boolean same =
+                EnumSet.of(ScenarioKind.WATCH, ScenarioKind.WATCH_IN_TURN, ScenarioKind.COUNT)
+                        .contains(kind);
+        return new Pace.ClosedLoop(same ? load : Math.max(load, MIN_WARM_UP_IN_FLIGHT));
     }
 
     /// Parses scenarios; `all` stands for the whole table, and `beside` for all neighbours.
     public static List<Scenario> parseAll(List<String> texts) {
         return texts.stream()
-                .flatMap(text -> text.equals(ALL) ? TABLE.stream() : Stream.of(text))
+                .flatMap(
+                        text -> text.equals(ALL) ? Stream.of(TABLE.split("\\s+")) : Stream.of(text))
                 .flatMap(text ->
                         text.equals(BESIDE)
                                 ? Stream.of(Neighbour.values()).map(Scenario::beside)
@@ -171,7 +116,7 @@ public record Scenario(
 
     private static Scenario beside(Neighbour neighbour) {
         ScenarioKind kind = ScenarioKind.BESIDE;
-        return new Scenario(kind, PRODUCTION_MEMBERS, QUIET_RATE, kind.defaultSize(), 0, neighbour);
+        return new Scenario(kind, PRODUCTION_MEMBERS, QUIET_RATE, kind.defaultSize, 0, neighbour);
     }
 
     static Scenario parse(String text) {
@@ -199,7 +144,7 @@ public record Scenario(
                 kind.get(),
                 production ? PRODUCTION_MEMBERS : first,
                 Integer.parseInt(form.group(3)),
-                form.group(4) == null ? kind.get().defaultSize() : Integer.parseInt(form.group(4)),
+                form.group(4) == null ? kind.get().defaultSize : Integer.parseInt(form.group(4)),
                 production ? first : 0,
                 Neighbour.NOBODY);
     }

@@ -1,7 +1,7 @@
 package io.leme.bench.compare;
 
+import io.leme.testbed.cluster.ServerProgram;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -84,8 +84,8 @@ public enum ScenarioKind {
     COLD(ClusterLifetime.ONE_ROUND);
 
     private final String size;
-    private final int defaultSize;
-    private final ClusterLifetime clusterLifetime;
+    final int defaultSize;
+    final ClusterLifetime clusterLifetime;
 
     /// Lifetime of the clusters: all rounds, or one round each, if the scenario measures something
     /// that happens once in a process or changes the cluster for good. Adjacent scenarios under the
@@ -120,14 +120,6 @@ public enum ScenarioKind {
         return Optional.of(size).filter(text -> !text.isEmpty());
     }
 
-    int defaultSize() {
-        return defaultSize;
-    }
-
-    ClusterLifetime clusterLifetime() {
-        return clusterLifetime;
-    }
-
     /// Whether it runs under the conditions of production: on three members with a round trip
     /// between them.
     boolean isProduction() {
@@ -139,37 +131,18 @@ public enum ScenarioKind {
         return isProduction() && this != CLOSED;
     }
 
-    /// The minimum number of members: after the loss of a leader the others have to elect a new
-    /// one.
-    int minMembers() {
-        return changesLeader() ? 3 : 1;
-    }
-
     /// Whether the leader changes during the run, under puts at a fixed rate.
     boolean changesLeader() {
         return this == FAILOVER || this == MOVE_LEADER;
     }
 
-    /// Whether it runs through a gateway. The others disturb members, compact, or fill the store.
-    boolean hasGateway() {
-        return EnumSet.of(
-                        PUT,
-                        PUT_OPEN,
-                        REST_PUT,
-                        TXN,
-                        GET,
-                        RANGE,
-                        WATCH,
-                        WATCHERS,
-                        STALLED_WATCH,
-                        KEEP_ALIVE,
-                        START,
-                        COLD)
-                .contains(this);
-    }
-
-    /// Whether the ceiling server supports it.
-    boolean hasCeiling() {
-        return EnumSet.of(PUT, PUT_OPEN, TXN, GET, START, COLD).contains(this);
+    /// A gateway runs the kinds that neither disturb members, compact, nor fill the store.
+    boolean runsOn(ServerProgram.Kind server) {
+        return switch (this) {
+            case PUT, PUT_OPEN, TXN, GET, START, COLD -> true;
+            case REST_PUT, RANGE, WATCH, WATCHERS, STALLED_WATCH, KEEP_ALIVE ->
+                    server != ServerProgram.Kind.CEILING;
+            default -> server == ServerProgram.Kind.LEME || server == ServerProgram.Kind.ETCD;
+        };
     }
 }

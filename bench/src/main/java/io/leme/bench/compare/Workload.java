@@ -1,19 +1,21 @@
 package io.leme.bench.compare;
 
-import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import java.io.IOException;
+import java.util.List;
 
-/// Load of one scenario on a running cluster. Runs one at a time.
-interface Workload extends AutoCloseable {
-    /// Writes the data that the scenario reads. Not measured.
-    default void prepare() throws IOException, InterruptedException {}
+/// The load of one scenario on a running cluster that has the data which it reads.
+interface Workload {
 
-    /// Runs a warm-up and a measurement, and starts and stops the meter with the measurement.
-    RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-            throws IOException, InterruptedException;
+    /// Runs the warm-up and the measurement of a trial, with its meter, and reports the figures.
+    void run(Trial trial) throws IOException, InterruptedException;
 
-    @Override
-    default void close() {}
+    default Trial on(ClusterUnderTest tested, Pace pace, Phases phases, List<LocalCluster> others)
+            throws IOException, InterruptedException {
+        var trial = new Trial(tested, pace, phases, others);
+        run(trial);
+        return trial;
+    }
 }

@@ -1,162 +1,188 @@
 package io.leme.bench.compare;
 
-import io.leme.testbed.cluster.LocalCluster;
-import io.leme.testbed.cluster.ResourceMeter;
+import com.google.protobuf.ByteString;
+import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.GrpcLoad;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
-import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
-import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.SuccessRates;
-import io.leme.testbed.load.TxnLoad;
-import io.leme.testbed.load.WatchLoad;
+import io.leme.testbed.load.SuccessTimes;
+import io.leme.testbed.load.Target;
 import io.leme.testbed.report.Figure;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.netty.handler.codec.http.HttpMethod;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
-/// Creates the workload of a scenario, and contains those that consist of one load.
+/// Prepares the workload of a scenario, and contains those that consist of one load.
 final class Workloads {
-    private static final String PREFIX = "bench/";
-    private static final int PUT_KEYS = 100_000;
-    private static final int GET_KEYS = 10_000;
-    private static final int VALUE_BYTES = 256;
-    private static final int COUNT_VALUE_BYTES = 64;
+    /// Begins when every member answers, without a warm-up. A sixth of it is 10 s.
+    static final Phases FIRST_MINUTE = Phases.of(Duration.ofMinutes(1));
+
+    static final int VALUE_BYTES = 256;
+
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final KeyGenerator KEYS = new KeyGenerator("bench/", 100_000, VALUE_BYTES);
 
     private Workloads() {}
 
-    /// @param connections lead to all members of the cluster
+    /// Writes the data that the scenario reads.
+    ///
+    /// @param closer is closed after the last round
     /// @param progress receives messages about long steps
-    static Workload of(
-            Scenario scenario,
-            LocalCluster cluster,
-            Connections connections,
-            Consumer<String> progress) {
-        KeyGenerator keys = new KeyGenerator(PREFIX, PUT_KEYS, VALUE_BYTES);
+    static Workload prepare(
+            Scenario scenario, ClusterUnderTest tested, Closer closer, Consumer<String> progress)
+            throws IOException, InterruptedException {
+        Connections connections = tested.connections();
+        Load puts = Loads.put(connections, KEYS);
         int size = scenario.size();
         return switch (scenario.kind()) {
-            case OPEN, CLOSED, READ, ROLLING_RESTART ->
-                    new ProductionWorkload(scenario, cluster, connections, progress);
-            case BESIDE -> new NeighbourWorkload(scenario, cluster, connections);
-            case PUT, PUT_OPEN -> new Requests(Loads.put(connections, keys));
-            case REST_PUT -> new RestPutWorkload(cluster, connections.size(), keys);
-            case TXN ->
-                    new Requests(
-                            TxnLoad.of(connections, keys, (sequence, _) -> keys.value(sequence)));
-            case GET -> {
-                KeyGenerator some = new KeyGenerator("get/", GET_KEYS, VALUE_BYTES);
-                yield new ReadWorkload(connections, some, Loads.get(connections, some));
-            }
-            case RANGE ->
-                    new FullRangeWorkload(
-                            connections, size, FullRangeWorkload.ResponseForm.ONE_MESSAGE);
-            case RANGE_STREAM ->
-                    new FullRangeWorkload(connections, size, FullRangeWorkload.ResponseForm.STREAM);
-            case COUNT -> {
-                KeyGenerator all = new KeyGenerator("count/", size, COUNT_VALUE_BYTES);
-                yield new ReadWorkload(connections, all, Loads.count(connections, all));
-            }
-            case KEEP_ALIVE -> new KeepAliveWorkload(connections, scenario.inFlight());
-            case WATCH, WATCH_IN_TURN ->
-                    (pace, phases, meter) ->
-                            RunResult.of(
-                                    WatchLoad.measure(
-                                            connections, keys, size, pace, phases, meter));
-            case CATCH_UP ->
-                    new CatchUpWorkload(
-                            connections, Connections.open(cluster.target(), 1), keys, size);
-            case STALLED_WATCH ->
-                    new StalledWatchWorkload(
-                            connections, Connections.open(cluster.target(), 1), keys);
-            case WATCHERS -> new ManyWatchersWorkload(cluster, connections, size, VALUE_BYTES);
-            case LARGE -> new LargeStoreWorkload(cluster, connections, size, progress);
-            case FAILOVER, MOVE_LEADER ->
-                    new LeaderChangeWorkload(scenario, cluster, connections, keys, progress);
-            case START -> new StartupWorkload(cluster);
-            case COLD -> new ColdPutWorkload(cluster, Loads.put(connections, keys));
+            case OPEN, CLOSED, READ, BESIDE, ROLLING_RESTART ->
+                    ProductionWorkloads.prepare(scenario, tested, closer, progress);
+            case PUT, PUT_OPEN -> of(puts);
+            case REST_PUT -> Workloads::restPuts;
+            case TXN -> of(Loads.updates(connections, KEYS, false));
+            case GET ->
+                    of(Loads.get(connections, filled(connections, "get/", 10_000, VALUE_BYTES)));
+            case RANGE -> fullRange(connections, size, false);
+            case RANGE_STREAM -> fullRange(connections, size, true);
+            case COUNT -> count(connections, size);
+            case KEEP_ALIVE ->
+                    of(new KeepAliveLoad(connections, scenario.warmUpPace().maxInFlight(), closer));
+            case WATCH, WATCH_IN_TURN -> trial -> WatchWorkloads.fanOut(trial, KEYS, size);
+            case CATCH_UP -> WatchWorkloads.catchUp(tested, KEYS, size, closer);
+            case STALLED_WATCH -> trial -> WatchWorkloads.stalled(trial, KEYS);
+            case WATCHERS -> trial -> WatchWorkloads.ofOneKeyEach(trial, size);
+            case LARGE -> trial -> new LargeStoreRun(trial, size, progress).run();
+            case FAILOVER -> trial -> new MemberChanges(trial, puts, progress).killLeaders(size);
+            case MOVE_LEADER -> trial -> new MemberChanges(trial, puts, progress).moveLeader(size);
+            case START -> Workloads::idle;
+            case COLD -> trial -> coldPuts(trial, puts);
         };
     }
 
-    /// One load. Each run continues after the keys of the previous one, so that it does not repeat
-    /// them.
-    record Requests(Load load, AtomicLong sequence) implements Workload {
-        private static final long SEQUENCE_STEP = 1L << 32;
+    static Workload of(Load load) {
+        return trial -> trial.measure(load);
+    }
 
-        Requests(Load load) {
-            this(load, new AtomicLong());
+    private static KeyGenerator filled(
+            Connections connections, String prefix, int count, int valueBytes)
+            throws InterruptedException {
+        var keys = new KeyGenerator(prefix, count, valueBytes);
+        Loads.putAll(connections, keys);
+        return keys;
+    }
+
+    private static Workload count(Connections connections, int count) throws InterruptedException {
+        var request =
+                Loads.all(filled(connections, "count/", count, 64)).setCountOnly(true).build();
+        Consumer<RangeResponse> check = answer -> requireKeys("count", answer.getCount(), count);
+        return of(GrpcLoad.of(connections, KVGrpc.getRangeMethod(), _ -> request, check));
+    }
+
+    /// Counts the keys of the first response. Later ones are checked by their size.
+    private static Workload fullRange(Connections connections, int count, boolean streamed)
+            throws InterruptedException {
+        KeyGenerator keys = filled(connections, "range/", count, 1024);
+        RangeRequest all = Loads.all(keys).build();
+        RangeResponse first = connections.kv(TIMEOUT).range(all);
+        requireKeys("range", first.getKvsCount(), count);
+        if (streamed) {
+            var found = new AtomicLong();
+            connections
+                    .kv(TIMEOUT)
+                    .rangeStream(all)
+                    .forEachRemaining(
+                            part -> found.addAndGet(part.getRangeResponse().getKvsCount()));
+            requireKeys("stream", found.get(), count);
         }
+        long bytes = first.getSerializedSize();
+        Load reads = Loads.fullRange(connections, keys, streamed, bytes);
+        return trial -> trial.put(Figure.BYTES, trial.measure(reads).perSecond() * bytes / 1e6);
+    }
 
-        @Override
-        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-                throws InterruptedException {
-            long first = sequence.getAndAdd(SEQUENCE_STEP);
-            return RunResult.of(new LoadDriver(load, pace, phases, first).run(meter));
+    private static void requireKeys(String what, long found, int expected) {
+        if (found != expected) {
+            throw new IllegalStateException(
+                    "a %s of %d keys, not %d".formatted(what, found, expected));
         }
     }
 
-    /// A load that reads keys, which [#prepare] puts.
-    private record ReadWorkload(Connections connections, KeyGenerator keys, Load load)
-            implements Workload {
-        @Override
-        public void prepare() throws InterruptedException {
-            Loads.putAll(connections, keys);
+    /// Puts over HTTP/2: through the REST API of a gateway, or else through etcd's JSON gateway. It
+    /// connects for each run, because a server may close connections while others take their turns.
+    private static void restPuts(Trial trial) throws IOException, InterruptedException {
+        Target target = trial.cluster.target();
+        List<ApiEndpoint> servers = new ArrayList<>();
+        for (URI url : target.endpoints()) {
+            servers.add(ApiEndpoint.of(url, target.tls().orElseThrow()));
         }
-
-        @Override
-        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-                throws InterruptedException {
-            return RunResult.of(new LoadDriver(load, pace, phases).run(meter));
-        }
-    }
-
-    /// Workload without requests: reports how long the cluster took to start, and measures its CPU
-    /// usage when idle.
-    record StartupWorkload(LocalCluster cluster) implements Workload {
-        @Override
-        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-                throws InterruptedException {
-            Thread.sleep(phases.warmUp());
-            meter.start();
-            Thread.sleep(phases.measure());
-            meter.stop();
-            Duration ready = cluster.readyAfter();
-            Histogram histogram = new Histogram(3);
-            histogram.recordValue(ready.toNanos());
-            Measurement once =
-                    new Measurement(1, ready.toNanos() / 1e9, histogram, 0, Optional.empty());
-            return new RunResult(0, once, Map.of())
-                    .with(Figure.READY, ready.toNanos() / 1e6)
-                    .with(Figure.IDLE_CPU, 100 * meter.cpuSeconds() / meter.seconds());
+        byte[] value = KEYS.value(0).toByteArray();
+        Base64.Encoder base64 = Base64.getEncoder();
+        String start = "{\"value\":\"" + base64.encodeToString(value) + "\",\"key\":\"";
+        boolean raw = trial.cluster.hasGateway();
+        try (var http = ApiCaller.open(servers, HttpProtocol.HTTP_2, trial.connections.size(), 1)) {
+            trial.measure(
+                    http.load(i -> {
+                        ByteString key = KEYS.key(i);
+                        if (raw) {
+                            String path = "/kv/default/" + key.toStringUtf8();
+                            return new OutgoingRequest(
+                                    HttpMethod.PUT,
+                                    path,
+                                    value,
+                                    "application/octet-stream",
+                                    "application/json",
+                                    true);
+                        }
+                        String json = start + base64.encodeToString(key.toByteArray()) + "\"}";
+                        return OutgoingRequest.post("/v3/kv/put", json);
+                    }));
         }
     }
 
-    /// Workload of puts to processes that have just started. It reports the rates in the first,
-    /// third and last sixth of the time, because a JVM compiles meanwhile.
-    record ColdPutWorkload(LocalCluster cluster, Load puts) implements Workload {
-        /// Begins when every member answers, without a warm-up. A sixth of it is 10 s.
-        static final Phases FIRST_MINUTE = new Phases(Duration.ZERO, Duration.ofMinutes(1));
+    /// Reports how long the cluster took to start, and measures its CPU usage without requests.
+    private static void idle(Trial trial) throws InterruptedException {
+        Thread.sleep(trial.phases.warmUp());
+        trial.meter.start();
+        Thread.sleep(trial.phases.measure());
+        trial.meter.stop();
+        Duration ready = trial.cluster.readyAfter();
+        Histogram once = new Histogram(3);
+        once.recordValue(ready.toNanos());
+        trial.reportOnly(new Measurement(1, ready.toNanos() / 1e9, once, 0, Optional.empty()))
+                .putMillis(Figure.READY, ready)
+                .put(Figure.IDLE_CPU, 100 * trial.meter.cpuSeconds() / trial.meter.seconds());
+    }
 
-        private static final int SLICES = 6;
-
-        @Override
-        public RunResult run(Pace pace, Phases phases, ResourceMeter meter)
-                throws InterruptedException {
-            long start = System.nanoTime() + phases.warmUp().toNanos();
-            var rates = new SuccessRates(start, phases.measure(), SLICES);
-            Measurement measurement = new LoadDriver(rates.counting(puts), pace, phases).run(meter);
-            return RunResult.of(measurement)
-                    .with(Figure.FIRST_RATE, rates.perSecond(0))
-                    .with(Figure.THIRD_RATE, rates.perSecond(2))
-                    .with(Figure.LAST_RATE, rates.perSecond(SLICES - 1))
-                    .with(Figure.READY, cluster.readyAfter().toNanos() / 1e6)
-                    .with(Figure.READY_CPU, cluster.cpuSecondsUntilReady())
-                    .with(Figure.LOAD_CPU, meter.cpuSeconds());
-        }
+    /// Reports the rates in the first, third and last sixth of the time, because a JVM that has
+    /// just started compiles meanwhile.
+    private static void coldPuts(Trial trial, Load puts) throws InterruptedException {
+        var times = new SuccessTimes();
+        long start = System.nanoTime() + trial.phases.warmUp().toNanos();
+        long sixth = trial.phases.measure().toNanos() / 6;
+        trial.measure(times.recording(puts));
+        trial.put(Figure.FIRST_RATE, times.perSecond(start, start + sixth))
+                .put(Figure.THIRD_RATE, times.perSecond(start + 2 * sixth, start + 3 * sixth))
+                .put(Figure.LAST_RATE, times.perSecond(start + 5 * sixth, start + 6 * sixth))
+                .putMillis(Figure.READY, trial.cluster.readyAfter())
+                .put(Figure.READY_CPU, trial.cluster.cpuSecondsUntilReady())
+                .put(Figure.LOAD_CPU, trial.meter.cpuSeconds());
     }
 }

@@ -20,14 +20,6 @@ final class MemberThreads {
         }
     }
 
-    long wakeUps() {
-        return sum("voluntary_ctxt_switches");
-    }
-
-    long preemptions() {
-        return sum("nonvoluntary_ctxt_switches");
-    }
-
     long runNanos(Cause cause) {
         return threads.entrySet().stream()
                 .filter(thread -> thread.getValue() == cause)
@@ -36,9 +28,10 @@ final class MemberThreads {
                 .sum();
     }
 
-    private long sum(String field) {
+    /// The sum of a field of their files `status`.
+    double sum(String field) {
         return threads.keySet().stream()
-                .mapToLong(thread -> ProcFiles.number(read(thread + "/status"), field))
+                .mapToDouble(thread -> ProcFiles.number(read(thread + "/status"), field))
                 .sum();
     }
 

@@ -1,5 +1,8 @@
 package io.leme.bench.cost;
 
+import io.leme.testbed.report.Spread;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
@@ -28,15 +31,32 @@ enum SerialThread {
         this.names = Pattern.compile(names);
     }
 
-    String label() {
-        return label;
+    /// The processor time per put of each thread, as a column of a table, which ends with the rate
+    /// at which the narrowest thread never rests.
+    static Map<String, String> column(
+            String load, long puts, ThreadTimes members, ThreadTimes gateway) {
+        Map<String, String> cells = new LinkedHashMap<>(Map.of("serial thread, us per put", load));
+        String narrowest = "-";
+        double most = 0;
+        for (SerialThread thread : values()) {
+            OptionalLong nanos = thread.nanos(members, gateway);
+            double micros = nanos.isPresent() ? nanos.getAsLong() / 1e3 / puts : Double.NaN;
+            cells.put(thread.label, Spread.format(micros));
+            if (micros > most) {
+                most = micros;
+                narrowest = thread.label;
+            }
+        }
+        cells.put("narrowest", narrowest);
+        cells.put("  allows, puts/s", Spread.format(1e6 / most));
+        return cells;
     }
 
     /// The time of the busiest thread of this kind in any process; empty if there is none. A watch
     /// moves among the threads of a pool, so their times add up.
     ///
     /// @param gateway empty if the clients call the members directly, on many connections
-    OptionalLong nanos(ThreadTimes members, ThreadTimes gateway) {
+    private OptionalLong nanos(ThreadTimes members, ThreadTimes gateway) {
         return switch (this) {
             case PEER_LOOP, LOG_WRITER, APPLY, DRAIN, FLUSH, WATCH_HUB, COLLECTOR ->
                     members.nanos(names).max();

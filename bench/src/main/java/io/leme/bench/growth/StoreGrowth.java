@@ -17,8 +17,6 @@ import io.leme.testbed.load.GrpcLoad;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
 import io.leme.testbed.load.Loads;
-import io.leme.testbed.load.WatchLoad;
-import io.leme.testbed.load.WatchResponseParser;
 import io.leme.testbed.load.WatchStreams;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
@@ -36,13 +34,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// The rows of a store, each on a cluster of one member.
 public final class StoreGrowth {
@@ -126,7 +121,7 @@ public final class StoreGrowth {
     }
 
     private TimedOperation watch(int size) throws InterruptedException {
-        return putsWithEvents(FEW_PUTS, size, size, _ -> WatchLoad.ofPrefix(FEW_KEYS).build());
+        return putsWithEvents(FEW_PUTS, size, size, _ -> WatchStreams.ofPrefix(FEW_KEYS).build());
     }
 
     private TimedOperation otherWatches(int size) throws InterruptedException {
@@ -134,25 +129,24 @@ public final class StoreGrowth {
                 PUTS,
                 size + 1,
                 1,
-                i -> (i == 0 ? WatchLoad.ofPrefix(FEW_KEYS) : otherWatch(i)).build());
+                i -> (i == 0 ? WatchStreams.ofPrefix(FEW_KEYS) : otherWatch(i)).build());
     }
 
     private TimedOperation putsWithEvents(
             int puts, int watchers, int matching, IntFunction<WatchCreateRequest> requests)
             throws InterruptedException {
-        var events = new EventCount();
-        closer.add(WatchStreams.watch(connections, watchers, requests, events));
+        var events = closer.add(WatchStreams.watch(connections, watchers, requests));
         return () ->
                 time(() -> {
                     send(Loads.put(connections, FEW_KEYS), puts);
-                    events.take(puts * matching);
+                    events.take((long) puts * matching);
                 });
     }
 
     /// Returns a watch of a prefix that sorts among the written keys but matches none of them.
     private static WatchCreateRequest.Builder otherWatch(int number) {
         String prefix = FEW_KEYS.key(number).toStringUtf8() + "/" + number + "/";
-        return WatchLoad.ofPrefix(new KeyGenerator(prefix, 1, 0));
+        return WatchStreams.ofPrefix(new KeyGenerator(prefix, 1, 0));
     }
 
     /// The history grows with the watchers, so that a scan for each group of them is quadratic.
@@ -162,13 +156,11 @@ public final class StoreGrowth {
         var request = WatchCreateRequest.newBuilder().setStartRevision(1);
         return () ->
                 time(() -> {
-                    var events = new EventCount();
-                    try (var _ =
+                    try (var events =
                             WatchStreams.watch(
                                     connections,
                                     size,
-                                    i -> request.setKey(keys.at(keysPerWatcher * i)).build(),
-                                    events)) {
+                                    i -> request.setKey(keys.at(keysPerWatcher * i)).build())) {
                         events.take(size);
                     }
                 });
@@ -177,10 +169,10 @@ public final class StoreGrowth {
     /// Times puts that overwrite values of `size` bytes, while a watcher of other keys asks for
     /// previous values.
     private TimedOperation prevKv(int size) throws InterruptedException {
-        var events = new EventCount();
-        closer.add(
-                WatchStreams.watch(
-                        connections, 1, i -> otherWatch(i).setPrevKv(true).build(), events));
+        var events =
+                closer.add(
+                        WatchStreams.watch(
+                                connections, 1, i -> otherWatch(i).setPrevKv(true).build()));
         Load large = Loads.put(connections, KeyGenerator.ofObjects(PREFIX, FEW_KEYS.count(), size));
         // Warms up the timed request, because the rounds send too few for the JVM to compile it.
         for (int i = 0; i < WARM_UP_REQUESTS; i++) {
@@ -326,34 +318,5 @@ public final class StoreGrowth {
 
     private long revision() {
         return connections.revision(TIMEOUT);
-    }
-
-    private static final class EventCount implements WatchStreams.Listener {
-        private final AtomicLong surplus = new AtomicLong();
-        private final Semaphore complete = new Semaphore(0);
-        private volatile @Nullable Throwable failure;
-
-        /// Waits for exactly this many further events.
-        void take(int count) throws InterruptedException {
-            if (surplus.addAndGet(-count) < 0) {
-                var _ = complete.tryAcquire(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-            }
-            check(failure == null, "a watch failed: " + failure);
-            checkCount("events", count + surplus.get(), count);
-        }
-
-        @Override
-        public void received(int stream, WatchResponseParser parser) {
-            long before = surplus.getAndAdd(parser.events());
-            if (before < 0 && before + parser.events() >= 0) {
-                complete.release();
-            }
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            failure = cause;
-            complete.release();
-        }
     }
 }

@@ -5,17 +5,13 @@ import io.leme.store.command.Envelope;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.storage.StateFormat;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
 /// Measures the apply path: one operation is one put into up to 100,000 keys, and one invocation is
@@ -40,12 +36,12 @@ public class ApplyPutBenchmark extends Microbenchmark {
 
     @Param private Stamping stamping = Stamping.TIME;
 
-    private @Nullable StateMachineFixture state;
+    private final StateMachineFixture state = new StateMachineFixture(closer);
     private int next;
 
     @Setup
-    public void open(BenchmarkParams run) throws IOException {
-        state = new StateMachineFixture();
+    public void open(BenchmarkParams run) {
+
         state.apply(new Envelope(1, 0, List.of(new RaiseFormat(StateFormat.STAMPS, List.of()))));
         Envelopes envelopes = new Envelopes(KEYS, valueBytes);
         int puts = run.getOpsPerInvocation();
@@ -83,11 +79,6 @@ public class ApplyPutBenchmark extends Microbenchmark {
     @Benchmark
     @OperationsPerInvocation(PUTS)
     public void put() {
-        Objects.requireNonNull(state).apply(entries.get(next++ % entries.size()));
-    }
-
-    @TearDown
-    public void close() throws IOException {
-        Objects.requireNonNull(state).close();
+        state.apply(entries.get(next++ % entries.size()));
     }
 }

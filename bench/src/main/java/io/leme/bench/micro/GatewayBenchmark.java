@@ -4,7 +4,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 
 /// The base of the benchmarks of the gateway, on pods of about `valueBytes`.
 public abstract class GatewayBenchmark extends Microbenchmark {
@@ -15,7 +14,7 @@ public abstract class GatewayBenchmark extends Microbenchmark {
 
     @Setup
     public void open() throws InterruptedException {
-        gateway = new GatewayFixture(valueBytes);
+        gateway = new GatewayFixture(valueBytes, closer);
         prepare();
     }
 
@@ -24,10 +23,5 @@ public abstract class GatewayBenchmark extends Microbenchmark {
 
     GatewayFixture gateway() {
         return Objects.requireNonNull(gateway);
-    }
-
-    @TearDown
-    public void close() {
-        gateway().close();
     }
 }

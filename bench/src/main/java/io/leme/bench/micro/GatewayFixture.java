@@ -1,32 +1,18 @@
 package io.leme.bench.micro;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.AdmissionChain;
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.cache.CacheSettings;
-import io.leme.gateway.cache.CachedObjectStores;
-import io.leme.gateway.http.Exchange;
+import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestInfoParser;
 import io.leme.gateway.http.resource.ResourceHandler;
-import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
-import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.StoredType;
-import io.leme.gateway.storage.ValueTransformer;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.format.NewValue;
 import io.leme.gateway.storage.format.ObjectValues;
-import io.leme.gateway.storage.format.StorageEncoding;
-import io.leme.gateway.storage.format.StorageFormat;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.BodyFormat;
 import io.leme.machinery.codec.ObjectDecoder;
@@ -34,9 +20,6 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
-import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
-import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -49,16 +32,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
-import org.jspecify.annotations.Nullable;
 
-/// The gateway's registry, storage format and watch cache, with the running pods of one Deployment.
-/// It has no sockets, filters or optional admission plugins. One thread uses it.
-final class GatewayFixture implements AutoCloseable {
+/// [GatewayParts] with the running pods of one Deployment. It has no sockets, filters or optional
+/// admission plugins. One thread uses it.
+final class GatewayFixture {
     static final int PODS = 500;
 
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
@@ -71,41 +51,28 @@ final class GatewayFixture implements AutoCloseable {
     /// Each version of a pod has another number of this length in the message of a condition.
     private static final long FIRST_PROBE = 100_000_000_000L;
 
-    private final KindSchemas schemas = new KindSchemas(ProtobufSchemas.load());
-    private final ObjectDecoder decoder = new ObjectDecoder(schemas);
-    private final PatchReader patches = new PatchReader(schemas);
-    private final StorageFormat format =
-            new StorageFormat(schemas, _ -> ValueTransformer.IDENTITY, StorageEncoding.JSON);
-    private final LatestValues keys = new LatestValues();
-    private final CachedObjectStores caches =
-            new CachedObjectStores(
-                    type -> new KeyObjectStore(keys, type, format, System::nanoTime),
-                    CacheSettings.STANDARD,
-                    MemoryBudget.ofHeap(System::nanoTime),
-                    System::nanoTime);
     private final List<RunningPod> pods = new ArrayList<>();
-    private final ResourceCatalog catalog;
+    private final GatewayParts parts;
+    private final ObjectDecoder decoder;
+    private final PatchReader patches;
+    private final LatestValues keys;
     private final Resource resource;
     private final ObjectValues values;
     private final ObjectWatch changes;
-    private @Nullable StoredType podType;
+
     private long probe = FIRST_PROBE;
 
     /// @param value what the store has, with a placeholder for the number of the probe
     record RunningPod(ApiObject object, String key, BodyTemplate value) {}
 
-    GatewayFixture(int podBytes) throws InterruptedException {
-        var dependencies =
-                new ResourceDependencies(
-                        schemas,
-                        new AdmissionChain(List.of()),
-                        InstantSource.system(),
-                        new Random(1));
-        catalog = BuiltInKinds.catalog(dependencies, this::open);
-        new SystemObjectsBootstrap(catalog).run();
-        resource = catalog.find(new GroupVersionResource("", "v1", "pods")).orElseThrow();
-        StoredType type = Objects.requireNonNull(podType);
-        values = format.of(type);
+    GatewayFixture(int podBytes, Closer closer) throws InterruptedException {
+        parts = new GatewayParts(Set.of(POD.kind()), closer);
+        decoder = new ObjectDecoder(parts.schemas);
+        patches = new PatchReader(parts.schemas);
+        resource = parts.catalog.find(new GroupVersionResource("", "v1", "pods")).orElseThrow();
+        StoredType type = Objects.requireNonNull(parts.types.get(POD.kind()));
+        values = parts.format.of(type);
+        keys = parts.keys(type);
         keys.awaitFeed();
         changes = resource.watch(NAMESPACE, ListOptions.forWatch(Query.parse("resourceVersion=1")));
         var bodies = new ReplicaSetPods(0, podBytes, new UUID(1, 1).toString());
@@ -125,14 +92,6 @@ final class GatewayFixture implements AutoCloseable {
                             key,
                             BodyTemplate.json(value, List.of(Long.toString(FIRST_PROBE)))));
         }
-    }
-
-    private ObjectStore open(StoredType type) {
-        if (!type.kind().equals(POD)) {
-            return new KeyObjectStore(new LatestValues(), type, format, System::nanoTime);
-        }
-        podType = type;
-        return caches.open(type);
     }
 
     RunningPod pod(int number) {
@@ -199,35 +158,25 @@ final class GatewayFixture implements AutoCloseable {
         Query query =
                 Query.parse(
                         "watch=true&resourceVersion=" + pods.getLast().object().resourceVersion());
-        var headers = Map.of("accept", List.of("application/vnd.kubernetes.protobuf"));
         var exchange =
-                new Exchange(
-                        new Request(
-                                "GET",
-                                path + "?" + query.received(),
-                                path,
-                                query,
-                                name -> headers.getOrDefault(name, List.of()),
-                                headers::keySet,
-                                new Credentials(List.of(), Optional.empty()),
-                                "",
-                                () -> new byte[0]));
+                GatewayParts.exchange(
+                        "GET",
+                        path,
+                        query,
+                        "accept",
+                        "application/vnd.kubernetes.protobuf",
+                        new byte[0]);
         exchange.setInfo(RequestInfoParser.parse("GET", path, query));
         var handler =
                 new ResourceHandler(
-                        () -> catalog,
+                        () -> parts.catalog,
                         decoder,
                         patches,
-                        new ProtobufWriter(schemas.builtIn()),
+                        new ProtobufWriter(parts.schemas.builtIn()),
                         InstantSource.system(),
                         System::nanoTime);
         var source = ((Reply.Stream) handler.handle(exchange)).source().nonBlocking().orElseThrow();
         source.open(() -> {});
         return source;
-    }
-
-    @Override
-    public void close() {
-        caches.close();
     }
 }

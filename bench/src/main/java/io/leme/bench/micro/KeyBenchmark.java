@@ -1,45 +1,24 @@
 package io.leme.bench.micro;
 
 import com.google.protobuf.ByteString;
-import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.admission.AdmissionChain;
+import io.leme.client.LemeClient;
 import io.leme.gateway.authn.AuthenticationResult;
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.cache.CacheSettings;
-import io.leme.gateway.cache.CachedObjectStores;
-import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.GrpcProtocol;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.keys.KeyApi;
 import io.leme.gateway.keys.grpc.Gateways;
 import io.leme.gateway.keys.space.KeyFilters;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
-import io.leme.gateway.kind.BuiltInKinds;
-import io.leme.gateway.kind.SystemObjectsBootstrap;
-import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.storage.ValueTransformer;
-import io.leme.gateway.storage.format.StorageEncoding;
-import io.leme.gateway.storage.format.StorageFormat;
-import io.leme.gateway.storage.keyed.KeyObjectStore;
-import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
-import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.workqueue.WorkGate;
-import io.leme.wire.rpc.PutRequest;
+import io.leme.testbed.load.Loads;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -49,7 +28,6 @@ import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures the gateway's work for one put of a key, without its filters: decoding, the quota, the
 /// guarded transaction, a call of an [EchoStore], and counting its event. Several threads share it.
@@ -61,7 +39,6 @@ public class KeyBenchmark extends Microbenchmark {
     @Param({"256", "3000"})
     private int valueBytes = 256;
 
-    private final Closer closer = new Closer();
     private final AtomicLong nanos = new AtomicLong();
     private final Semaphore delivered = new Semaphore(0);
     private Handler keys = _ -> Reply.text(Reply.OK, "");
@@ -71,21 +48,15 @@ public class KeyBenchmark extends Microbenchmark {
 
     @Setup
     public void open() throws IOException, InterruptedException {
-        var memory = MemoryBudget.ofHeap(System::nanoTime);
-        ResourceCatalog catalog = catalog(memory);
-        var calls =
-                new KeyCalls(
-                        closer.add(closer.add(new EchoStore()).client()),
-                        true,
-                        WorkGate.NONE,
-                        memory,
-                        () -> false);
+        var parts = new GatewayParts(WATCHED_KINDS, closer);
+        LemeClient store = closer.add(closer.add(new EchoStore()).client());
+        var calls = new KeyCalls(store, true, WorkGate.NONE, parts.memory, () -> false);
         // The clock runs fast enough for the limit of written bytes.
         var context =
                 new SpaceContext(
                         calls,
                         "/registry",
-                        () -> catalog,
+                        () -> parts.catalog,
                         () -> 0,
                         () -> nanos.addAndGet(1_000_000),
                         new Random(1));
@@ -101,53 +72,14 @@ public class KeyBenchmark extends Microbenchmark {
         value = new byte[valueBytes];
         Arrays.fill(value, (byte) 'v');
         byte[] put =
-                PutRequest.newBuilder()
-                        .setKey(ByteString.copyFromUtf8("bench/1"))
-                        .setValue(ByteString.copyFrom(value))
-                        .build()
+                Loads.putRequest(ByteString.copyFromUtf8("bench/1"), ByteString.copyFrom(value))
                         .toByteArray();
         message =
-                ByteBuffer.allocate(5 + put.length)
-                        .put((byte) 0)
-                        .putInt(put.length)
-                        .put(put)
+                Unpooled.buffer(5 + put.length)
+                        .writeByte(0)
+                        .writeInt(put.length)
+                        .writeBytes(put)
                         .array();
-    }
-
-    private ResourceCatalog catalog(MemoryBudget memory) throws InterruptedException {
-        var schemas = new KindSchemas(ProtobufSchemas.load());
-        var format =
-                new StorageFormat(schemas, _ -> ValueTransformer.IDENTITY, StorageEncoding.JSON);
-        var caches =
-                closer.add(
-                        new CachedObjectStores(
-                                type ->
-                                        new KeyObjectStore(
-                                                new LatestValues(), type, format, System::nanoTime),
-                                CacheSettings.STANDARD,
-                                memory,
-                                System::nanoTime));
-        var dependencies =
-                new ResourceDependencies(
-                        schemas,
-                        new AdmissionChain(List.of()),
-                        InstantSource.system(),
-                        new Random(1));
-        ResourceCatalog catalog =
-                BuiltInKinds.catalog(
-                        dependencies,
-                        type ->
-                                WATCHED_KINDS.contains(type.kind().kind())
-                                        ? caches.open(type)
-                                        : new KeyObjectStore(
-                                                new LatestValues(),
-                                                type,
-                                                format,
-                                                System::nanoTime));
-        // LatestValues lists only before the first write.
-        caches.awaitDelivered(1, Duration.ofSeconds(10));
-        new SystemObjectsBootstrap(catalog).run();
-        return catalog;
     }
 
     @Benchmark
@@ -184,24 +116,14 @@ public class KeyBenchmark extends Microbenchmark {
         delivered.acquire(BURST * WATCHERS);
     }
 
-    @TearDown
-    public void close() {
-        closer.close();
-    }
-
     private Reply send(String method, String target, byte[] body) {
-        var headers = Map.of("content-type", List.of(GrpcProtocol.CONTENT_TYPE));
-        var request =
-                new Request(
+        return keys.handle(
+                GatewayParts.exchange(
                         method,
                         target,
-                        target,
                         Query.EMPTY,
-                        name -> headers.getOrDefault(name, List.of()),
-                        headers::keySet,
-                        new Credentials(List.of(), Optional.empty()),
-                        "",
-                        () -> body);
-        return keys.handle(new Exchange(request));
+                        "content-type",
+                        GrpcProtocol.CONTENT_TYPE,
+                        body));
     }
 }

@@ -1,9 +1,7 @@
 package io.leme.bench.micro;
 
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -14,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures the write and sync of one log entry, with its share of beginning segments, in the
 /// directory for temporary files.
@@ -35,13 +32,13 @@ public class LogWriteBenchmark extends Microbenchmark {
 
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
     private LogEntryProto entry = LogEntryProto.getDefaultInstance();
-    private Path directory = Path.of("");
+    private final Path directory = directory(closer);
     private @Nullable SegmentedRaftLogOutputStream segment;
     private long written;
 
     @Setup
     public void open() throws IOException {
-        directory = Files.createTempDirectory("leme-jmh-");
+        closer.add("segment", () -> Objects.requireNonNull(segment).close());
         LogEntryProto.Builder builder = LogEntryProto.newBuilder();
         builder.getStateMachineLogEntryBuilder()
                 .setLogData(ByteString.copyFrom(new byte[entryBytes]));
@@ -71,11 +68,5 @@ public class LogWriteBenchmark extends Microbenchmark {
             open.close();
             beginSegment();
         }
-    }
-
-    @TearDown
-    public void close() throws IOException {
-        Objects.requireNonNull(segment).close();
-        DurableFiles.deleteTree(directory);
     }
 }

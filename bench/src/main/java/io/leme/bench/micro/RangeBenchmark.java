@@ -7,15 +7,11 @@ import io.leme.store.command.Envelope;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.mvcc.ReadView;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures ranges: one operation reads `keys` adjacent keys of 100,000, with values of 256 bytes,
 /// without keeping them.
@@ -27,21 +23,20 @@ public class RangeBenchmark extends Microbenchmark {
     private int keys;
 
     private final Envelopes envelopes = new Envelopes(KEYS, 256);
-    private @Nullable StateMachineFixture state;
+    private final StateMachineFixture state = new StateMachineFixture(closer);
     private int next;
     private long bytes;
 
     @Setup
-    public void fill() throws IOException {
-        StateMachineFixture opened = new StateMachineFixture();
+    public void fill() {
+
         for (int from = 0; from < KEYS; from += PUTS) {
             List<Command> puts = new ArrayList<>();
             for (int number = from; number < from + PUTS; number++) {
                 puts.add(envelopes.put(envelopes.key(number)));
             }
-            opened.apply(new Envelope(1, from, puts));
+            state.apply(new Envelope(1, from, puts));
         }
-        state = opened;
     }
 
     @Benchmark
@@ -52,15 +47,10 @@ public class RangeBenchmark extends Microbenchmark {
                 keys == 1
                         ? KeyInterval.single(start)
                         : new KeyInterval(start, envelopes.key(from + keys));
-        try (ReadView view = Objects.requireNonNull(state).applier().open()) {
+        try (ReadView view = state.applier.open()) {
             return view.range(
                     Range.of(range),
                     (key, value, create, mod, version, lease) -> bytes += value.remaining());
         }
-    }
-
-    @TearDown
-    public void close() throws IOException {
-        Objects.requireNonNull(state).close();
     }
 }

@@ -28,13 +28,7 @@ public class RequestParseBenchmark extends Microbenchmark {
 
     @Setup
     public void encode() {
-        var keys = new KeyGenerator("bench/", 1, valueBytes);
-        message.writeBytes(
-                PutRequest.newBuilder()
-                        .setKey(keys.at(0))
-                        .setValue(keys.value(0))
-                        .build()
-                        .toByteArray());
+        message.writeBytes(new KeyGenerator("bench/", 1, valueBytes).put(0).toByteArray());
     }
 
     @Benchmark

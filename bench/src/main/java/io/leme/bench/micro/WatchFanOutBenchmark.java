@@ -2,14 +2,10 @@ package io.leme.bench.micro;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import java.io.IOException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures the delivery of one event to many watchers: one operation is one applied change that
 /// reaches `watchers` watchers of its prefix on 8 streams.
@@ -31,35 +27,22 @@ public class WatchFanOutBenchmark extends Microbenchmark {
 
     private Bytes value = Bytes.utf8("");
     private final Bytes key = Bytes.utf8("bench/000000000001");
-    private @Nullable WatchHubFixture hub;
+    private final WatchHubFixture hub = new WatchHubFixture(closer);
 
     @Setup
-    public void open() throws IOException {
+    public void open() {
         value = new Envelopes(1, valueBytes).value();
-        WatchHubFixture opened = new WatchHubFixture();
-        for (int i = 0; i < watchers; i++) {
-            opened.watch(new KeyInterval(Bytes.utf8("bench/"), Bytes.utf8("bench0")));
-        }
-        opened.awaitWatchers();
-        hub = opened;
+        hub.watch(watchers, _ -> new KeyInterval(Bytes.utf8("bench/"), Bytes.utf8("bench0")));
     }
 
     @Benchmark
     @OperationsPerInvocation(CHANGES)
     public void change() {
-        WatchHubFixture target = Objects.requireNonNull(hub);
-        long events = target.events();
         for (int i = 0; i < CHANGES; i++) {
-            target.publish(key, value);
-            events += watchers;
+            hub.publish(key, value, watchers);
             if ((i + 1) % burst == 0) {
-                target.awaitEvents(events);
+                hub.awaitEvents();
             }
         }
-    }
-
-    @TearDown
-    public void close() throws IOException {
-        Objects.requireNonNull(hub).close();
     }
 }

@@ -2,14 +2,10 @@ package io.leme.bench.micro;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import java.io.IOException;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
-import org.openjdk.jmh.annotations.TearDown;
 
 /// Measures the search for matching watchers: one operation is one applied change that reaches one
 /// of `watchers` watchers, each of one key or a small range. The cost should not depend on their
@@ -33,43 +29,33 @@ public class WatchMatchBenchmark extends Microbenchmark {
     private int valueBytes;
 
     private Bytes value = Bytes.utf8("");
-    private @Nullable WatchHubFixture hub;
+    private final WatchHubFixture hub = new WatchHubFixture(closer);
     private final Bytes[] keys = new Bytes[SHUFFLED];
     private int next;
 
     @Setup
-    public void open() throws IOException {
+    public void open() {
         var envelopes = new Envelopes(watchers, valueBytes);
         value = envelopes.value();
-        WatchHubFixture opened = new WatchHubFixture();
-        for (int i = 0; i < watchers; i++) {
-            opened.watch(
-                    switch (watched) {
-                        case KEY -> KeyInterval.single(envelopes.key(i));
-                        case RANGE -> new KeyInterval(envelopes.key(i), envelopes.key(i + 1));
-                    });
-        }
-        opened.awaitWatchers();
+        hub.watch(
+                watchers,
+                i ->
+                        switch (watched) {
+                            case KEY -> KeyInterval.single(envelopes.key(i));
+                            case RANGE -> new KeyInterval(envelopes.key(i), envelopes.key(i + 1));
+                        });
         // Formatted in advance, because that costs more than finding the watcher.
         for (int i = 0; i < SHUFFLED; i++) {
             keys[i] = envelopes.key((int) (i * 7919L % watchers));
         }
-        hub = opened;
     }
 
     @Benchmark
     @OperationsPerInvocation(CHANGES)
     public void change() {
-        WatchHubFixture target = Objects.requireNonNull(hub);
-        long events = target.events();
         for (int i = 0; i < CHANGES; i++) {
-            target.publish(keys[next++ & (SHUFFLED - 1)], value);
+            hub.publish(keys[next++ & (SHUFFLED - 1)], value, 1);
         }
-        target.awaitEvents(events + CHANGES);
-    }
-
-    @TearDown
-    public void close() throws IOException {
-        Objects.requireNonNull(hub).close();
+        hub.awaitEvents();
     }
 }

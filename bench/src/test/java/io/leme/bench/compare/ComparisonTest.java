@@ -8,6 +8,7 @@ import io.leme.fixtures.Programs;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -104,15 +105,13 @@ class ComparisonTest {
     void resultsAreReportedAfterEachScenario() throws IOException, InterruptedException {
         List<Integer> problems = new ArrayList<>();
 
-        var _ =
+        Comparison comparison =
                 comparison(
-                                List.of(ServerProgram.etcd("broken", "false")),
-                                Duration.ZERO,
-                                text -> {},
-                                results -> problems.add(results.problems().size()),
-                                "put:1:8",
-                                "get:1:8")
-                        .run("a test");
+                        List.of(ServerProgram.etcd("broken", "false")), Duration.ZERO, text -> {});
+
+        comparison.run(
+                Scenario.parseAll(List.of("put:1:8", "get:1:8")),
+                () -> problems.add(comparison.results().results("").problems().size()));
 
         assertThat(problems).containsExactly(1, 2);
     }
@@ -128,13 +127,14 @@ class ComparisonTest {
                             if (text.contains("warm-up")) {
                                 underLoad.countDown();
                             }
-                        },
-                        results -> {},
-                        "put:1:8");
+                        });
         Thread run =
                 Thread.ofPlatform()
                         .start(() ->
-                                assertThatThrownBy(() -> comparison.run("a test"))
+                                assertThatThrownBy(() ->
+                                                comparison.run(
+                                                        List.of(Scenario.parse("put:1:8")),
+                                                        () -> {}))
                                         .isInstanceOf(InterruptedException.class));
         underLoad.await();
 
@@ -160,15 +160,13 @@ class ComparisonTest {
 
     private Results compare(List<ServerProgram> programs, Duration warmUp, String... scenarios)
             throws IOException, InterruptedException {
-        return comparison(programs, warmUp, text -> {}, results -> {}, scenarios).run("a test");
+        Comparison comparison = comparison(programs, warmUp, text -> {});
+        comparison.run(Scenario.parseAll(List.of(scenarios)), () -> {});
+        return comparison.results().results("a test");
     }
 
     private Comparison comparison(
-            List<ServerProgram> programs,
-            Duration warmUp,
-            Consumer<String> progress,
-            Consumer<Results> found,
-            String... scenarios) {
+            List<ServerProgram> programs, Duration warmUp, Consumer<String> progress) {
         ComparisonPlan plan =
                 new ComparisonPlan(
                         2,
@@ -179,7 +177,6 @@ class ComparisonTest {
                         0,
                         Network.PLAIN,
                         directory);
-        return new Comparison(
-                programs, Scenario.parseAll(List.of(scenarios)), plan, progress, found);
+        return new Comparison(programs, plan, new ResultCollector(progress));
     }
 }

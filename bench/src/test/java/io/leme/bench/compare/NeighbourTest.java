@@ -3,6 +3,7 @@ package io.leme.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Programs;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.ServerProgram;
@@ -42,9 +43,10 @@ class NeighbourTest {
         Programs.require("etcd");
         var etcd = ServerProgram.etcd("etcd", "etcd");
         try (var cluster = LocalCluster.start(etcd, 1, directory, LocalCluster.Network.PLAIN);
-                var connections = Connections.open(cluster.target(), 1)) {
+                var connections = Connections.open(cluster.target(), 1);
+                var closer = new Closer()) {
             for (Neighbour each : EnumSet.complementOf(EnumSet.of(Neighbour.NOBODY))) {
-                var job = new GrpcLoad(connections, each.prepare(connections));
+                var job = new GrpcLoad(connections, each.prepare(connections, closer));
                 assertThat(FixedCountRun.of(job, 2, 1).measure(Meter.NONE).firstFailure())
                         .as(each.word())
                         .isEmpty();

@@ -4,17 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.bench.ShortLivedJvm;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalCluster.Network;
-import io.leme.testbed.cluster.ResourceMeter;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.Sample;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -39,11 +42,7 @@ class WorkloadsTest {
     void start(@TempDir Path directory) throws IOException, InterruptedException {
         leme =
                 ClusterUnderTest.start(
-                        ServerProgram.leme(ShortLivedJvm.options()),
-                        Scenario.parse("put:1:8"),
-                        Network.TLS,
-                        directory,
-                        text -> {});
+                        ServerProgram.leme(ShortLivedJvm.options()), 1, Network.TLS, directory);
     }
 
     @AfterAll
@@ -60,6 +59,7 @@ class WorkloadsTest {
         "txn:1:8,RATE",
         "get:1:8,RATE",
         "range:1:2:250,BYTES",
+        "range-stream:1:2:250,BYTES",
         "count:1:1:250,P50",
         "watch:1:2:5,P99",
         "catch-up:1:2:250,KEPT",
@@ -71,7 +71,7 @@ class WorkloadsTest {
     })
     void everyKindHasItsFigureAndNoFailures(String text, Figure figure)
             throws IOException, InterruptedException {
-        RunResult result = runUntilFigureIsPositive(Scenario.parse(text), figure);
+        Sample result = runUntilFigureIsPositive(Scenario.parse(text), figure);
 
         assertThat(result.measurement().firstFailure()).isEmpty();
         assertThat(result.figures()).containsKey(figure);
@@ -101,11 +101,11 @@ class WorkloadsTest {
     }
 
     /// Repeats the run with longer measurements until the figure is positive.
-    private RunResult runUntilFigureIsPositive(Scenario scenario, Figure figure)
+    private Sample runUntilFigureIsPositive(Scenario scenario, Figure figure)
             throws IOException, InterruptedException {
-        Pace pace = new Pace.ClosedLoop(scenario.inFlight());
+        Pace pace = new Pace.ClosedLoop(scenario.load());
         Phases phases = SHORT;
-        RunResult result = run(scenario, pace, phases);
+        Sample result = run(scenario, pace, phases);
         while (!(result.figures().getOrDefault(figure, 0.0) > 0)
                 && figure != Figure.WATCHER_MEMORY
                 && phases.measure().compareTo(LONGEST) < 0) {
@@ -115,12 +115,12 @@ class WorkloadsTest {
         return result;
     }
 
-    private RunResult run(Scenario scenario, Pace pace, Phases phases)
+    private Sample run(Scenario scenario, Pace pace, Phases phases)
             throws IOException, InterruptedException {
-        try (Workload workload =
-                Workloads.of(scenario, leme.cluster(), leme.connections(), text -> {})) {
-            workload.prepare();
-            return workload.run(pace, phases, new ResourceMeter(leme.cluster()));
+        try (var closer = new Closer()) {
+            return Workloads.prepare(scenario, leme, closer, text -> {})
+                    .on(leme, pace, phases, List.of())
+                    .sample("", 1, Optional.empty());
         }
     }
 }

@@ -19,20 +19,17 @@ final class CostRunTest {
 
     @Test
     void countsAtLeastWhatAQuorumNeeds() throws Exception {
-        List<CostRun.Column> columns =
+        var columns =
                 CostRun.measure(
-                        List.of(3000),
-                        4,
-                        Duration.ofMillis(50),
-                        ShortLivedJvm.options(),
-                        root,
-                        _ -> {});
+                        List.of(3000), 4, Duration.ofMillis(50), ShortLivedJvm.options(), root);
 
         assertThat(columns)
-                .extracting(CostRun.Column::heading)
+                .extracting(column -> column.get("for each put"))
                 .containsExactly("3000 B, leader", "3000 B, follower");
         for (String count : List.of("wake-ups", "peer messages", "syncs", "allocated, KB")) {
-            assertThat(columns.getFirst().figures().get(count)).as(count).isGreaterThanOrEqualTo(2);
+            assertThat(Double.valueOf(columns.getFirst().get(count).replace(",", "")))
+                    .as(count)
+                    .isGreaterThanOrEqualTo(2);
         }
     }
 }

@@ -29,9 +29,9 @@ import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.load.BackgroundLoad;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
@@ -120,8 +120,9 @@ class RejoinTest {
         Measurement writes;
         try (var others = connect(WIPED);
                 var load =
-                        BackgroundLoad.start(
-                                others, Loads.put(others, keys), new Pace.OpenLoop(500, 2000))) {
+                        LoadDriver.start(
+                                others.skippingDisconnected(Loads.put(others, keys)),
+                                new Pace.OpenLoop(500, 2000))) {
             LocalMember wiped = member(WIPED);
             wiped.setProgram(wiped.program().with("--initial-cluster-state=existing"));
             wiped.start();

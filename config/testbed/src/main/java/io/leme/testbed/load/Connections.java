@@ -11,6 +11,7 @@ import io.leme.common.tls.Identity;
 import io.leme.common.tls.IdentityKeyManager;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -21,12 +22,15 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /// A fixed number of gRPC connections, assigned to the endpoints in turn. Callbacks run on the
 /// event loop of the connection; there are as many event loops as processors.
@@ -136,6 +140,10 @@ public final class Connections implements AutoCloseable {
         return KVGrpc.newBlockingStub(get(0)).withDeadlineAfter(timeout);
     }
 
+    public MaintenanceGrpc.MaintenanceBlockingStub maintenance(Duration timeout) {
+        return MaintenanceGrpc.newBlockingStub(get(0)).withDeadlineAfter(timeout);
+    }
+
     /// Returns when the first member has physically deleted the compacted revisions.
     public void compact(long revision, Duration timeout) {
         var request = CompactionRequest.newBuilder().setRevision(revision).setPhysical(true);
@@ -148,16 +156,33 @@ public final class Connections implements AutoCloseable {
         return kv(timeout).range(any).getHeader().getRevision();
     }
 
-    /// The first established connection from `number` on, in turn, or `number` if there is none.
-    /// Connections that are not established are asked to connect.
-    int firstEstablished(int number) {
-        for (int i = 0; i < channels.size(); i++) {
-            int next = (number + i) % channels.size();
-            if (channels.get(next).getState(true) == ConnectivityState.READY) {
+    /// Sends the requests of a load on these connections to connected servers in turn, as etcd's
+    /// own client does. A request whose connection ends right after it was chosen goes to another
+    /// once.
+    public Load skippingDisconnected(Load load) {
+        var turn = new AtomicLong();
+        return load.through((_, sequence, done) -> {
+            Consumer<Throwable> resend =
+                    cause -> {
+                        if (cause.getCause() instanceof ConnectException) {
+                            load.start(nextEstablished(turn), sequence, done);
+                        } else {
+                            done.failed(cause);
+                        }
+                    };
+            var first = new Load.DoneActions(done.dueAt(), done::succeeded, resend);
+            load.start(nextEstablished(turn), sequence, first);
+        });
+    }
+
+    /// Connections that are not established lose their turn, and are asked to connect.
+    private int nextEstablished(AtomicLong turn) {
+        for (int skipped = 0; ; skipped++) {
+            int next = (int) (turn.getAndIncrement() % size());
+            if (channels.get(next).getState(true) == ConnectivityState.READY || skipped == size()) {
                 return next;
             }
         }
-        return number;
     }
 
     /// Connects at once to restarted servers, because gRPC's backoff grows.

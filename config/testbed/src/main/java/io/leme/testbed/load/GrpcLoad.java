@@ -48,7 +48,7 @@ public record GrpcLoad(Connections connections, Caller caller) implements Load {
         caller.call(connections.get(connection), sequence, done);
     }
 
-    static <Q, A> void send(
+    public static <Q, A> void send(
             Channel channel,
             MethodDescriptor<Q, A> method,
             Q request,

@@ -2,6 +2,7 @@ package io.leme.testbed.load;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.leme.wire.rpc.PutRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Random;
@@ -111,6 +112,11 @@ public final class KeyGenerator {
                 .concat(other.substring(0, edited))
                 .concat(own.substring(first + edited, valueBytes - edited))
                 .concat(other.substring(valueBytes - edited));
+    }
+
+    /// The put with that number.
+    public PutRequest put(long sequence) {
+        return PutRequest.newBuilder().setKey(key(sequence)).setValue(value(sequence)).build();
     }
 
     /// The value for request number `sequence`.

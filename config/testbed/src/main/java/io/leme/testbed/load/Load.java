@@ -4,6 +4,7 @@ import java.util.function.Consumer;
 
 /// Sends requests of one kind over a fixed number of connections.
 public interface Load {
+
     int connectionCount();
 
     /// The number of servers, to which the connections are assigned in turn.
@@ -15,8 +16,21 @@ public interface Load {
     /// ends.
     void start(int connection, long sequence, Done done);
 
+    /// A load on the same connections, whose requests `sender` starts.
+    default Load through(FixedCountRun.Sender sender) {
+        return new SentBy(connectionCount(), servers(), sender);
+    }
+
+    record SentBy(int connectionCount, int servers, FixedCountRun.Sender sender) implements Load {
+        @Override
+        public void start(int connection, long sequence, Done done) {
+            sender.start(connection, sequence, done);
+        }
+    }
+
     /// Receives the end of a request, on the network thread of its connection.
     interface Done {
+
         /// The [System#nanoTime] at which the request was due. Asked when the request starts.
         default long dueAt() {
             return System.nanoTime();
@@ -27,17 +41,20 @@ public interface Load {
         void failed(Throwable cause);
 
         static Done of(Runnable onSuccess, Consumer<Throwable> onFailure) {
-            return new Done() {
-                @Override
-                public void succeeded() {
-                    onSuccess.run();
-                }
+            return new DoneActions(System.nanoTime(), onSuccess, onFailure);
+        }
+    }
 
-                @Override
-                public void failed(Throwable cause) {
-                    onFailure.accept(cause);
-                }
-            };
+    record DoneActions(long dueAt, Runnable onSuccess, Consumer<Throwable> onFailure)
+            implements Done {
+        @Override
+        public void succeeded() {
+            onSuccess.run();
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            onFailure.accept(cause);
         }
     }
 }

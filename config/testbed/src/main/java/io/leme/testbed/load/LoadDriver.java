@@ -1,29 +1,35 @@
 package io.leme.testbed.load;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /// Runs one load at one pace and measures it. For one run.
 ///
-/// The caller's thread keeps time, and starts the requests of an open loop. In a closed loop the
-/// network thread that ends a request starts the next one on the same connection, which saves a
-/// thread switch for each request. [#run] returns when every request has ended, or after ten
-/// seconds.
-public final class LoadDriver {
-    private static final long DRAIN_SECONDS = 10;
+/// An open loop has a thread that starts its requests. In a closed loop the network thread that
+/// ends a request starts the next one, which saves a thread switch for each request.
+public final class LoadDriver implements AutoCloseable {
+    private static final Duration DRAIN = Duration.ofSeconds(10);
+    private static final long UNCOUNTED = Long.MAX_VALUE;
 
     /// Delays the next request after a failure, because a server that is down fails each request at
     /// once.
     private static final Executor AFTER_FAILURE =
             CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
+    final MeasurementWindow window = new MeasurementWindow();
+    final AtomicLong sequence;
     private final Load load;
     private final Pace pace;
     private final Phases phases;
-    private final AtomicLong sequence;
+    private final long endSequence;
+    private final Semaphore freeSlots = new Semaphore(0);
+    private final Thread arrivals =
+            Thread.ofPlatform().name("bench-arrivals").unstarted(this::arrive);
 
     public LoadDriver(Load load, Pace pace, Phases phases) {
         this(load, pace, phases, 0);
@@ -31,143 +37,155 @@ public final class LoadDriver {
 
     /// @param firstSequence number of the first request
     public LoadDriver(Load load, Pace pace, Phases phases, long firstSequence) {
+        this(load, pace, phases, firstSequence, UNCOUNTED);
+    }
+
+    LoadDriver(Load load, Pace pace, Phases phases, long firstSequence, long endSequence) {
         this.load = load;
         this.pace = pace;
         this.phases = phases;
         this.sequence = new AtomicLong(firstSequence);
+        this.endSequence = endSequence;
+    }
+
+    /// Starts a load that runs in the background until [#stop] or [#close].
+    public static LoadDriver start(Load load, Pace pace) {
+        var driver = new LoadDriver(load, pace, Phases.ENDLESS);
+        driver.start();
+        return driver;
+    }
+
+    /// Begins the phases, and returns at once.
+    public void start() {
+        window.open(phases);
+        switch (pace) {
+            case Pace.ClosedLoop(int slots, boolean inTurn) -> {
+                // With fewer slots than servers, fixed connections would leave a server idle.
+                boolean fixed = !inTurn && slots >= load.servers();
+                for (int slot = 0; slot < slots; slot++) {
+                    new Slot(fixed ? slot : Slot.ANY_CONNECTION).send(System.nanoTime());
+                }
+            }
+            case Pace.OpenLoop open -> {
+                freeSlots.release(open.maxInFlight());
+                arrivals.start();
+            }
+        }
     }
 
     public Measurement run() throws InterruptedException {
         return run(Meter.NONE);
     }
 
+    /// Returns when every request has ended, or ten seconds after the last one has started.
     public Measurement run(Meter meter) throws InterruptedException {
-        MeasurementWindow window =
-                new MeasurementWindow(System.nanoTime(), phases, load.connectionCount());
-        Thread timekeeper =
-                Thread.ofPlatform().name("bench-time").start(() -> keepTime(window, meter));
-        try {
-            switch (pace) {
-                case Pace.ClosedLoop closed -> runClosed(closed, window);
-                case Pace.OpenLoop open -> runOpen(open, window);
-            }
-            timekeeper.join();
-        } catch (InterruptedException stopped) {
-            window.end();
-            timekeeper.interrupt();
-            throw stopped;
+        try (var _ = this) {
+            start();
+            sleepUntil(window.opensAt());
+            meter.start();
+            sleepUntil(window.closesAt());
+            meter.stop();
+            arrivals.join();
+            return stop();
+        }
+    }
+
+    /// Stops sending, waits for the requests in flight, and returns the measurement.
+    public Measurement stop() throws InterruptedException {
+        close();
+        arrivals.join();
+        if (!awaitEnds(DRAIN)) {
+            window.failed(new IllegalStateException("requests were still open at the end"));
         }
         return window.result();
     }
 
-    private static void keepTime(MeasurementWindow window, Meter meter) {
+    /// Stops sending, and does not wait for the requests in flight.
+    @Override
+    public void close() {
+        window.end();
+        arrivals.interrupt();
+    }
+
+    /// @return false if requests are still in flight after that time
+    boolean awaitEnds(Duration longest) throws InterruptedException {
+        if (!freeSlots.tryAcquire(pace.maxInFlight(), longest.toNanos(), TimeUnit.NANOSECONDS)) {
+            return false;
+        }
+        freeSlots.release(pace.maxInFlight());
+        return true;
+    }
+
+    /// Sends every request that is due before the end, however late.
+    private void arrive() {
+        LongSupplier times = ((Pace.OpenLoop) pace).dueTimes(System.nanoTime());
         try {
-            ArrivalSchedule.sleepUntil(window.opensAt());
-            meter.start();
-            ArrivalSchedule.sleepUntil(window.closesAt());
-            meter.stop();
-        } catch (InterruptedException stopped) {
+            for (long due = times.getAsLong(); !window.isClosed(due); due = times.getAsLong()) {
+                sleepUntil(due);
+                freeSlots.acquire();
+                new Slot(Slot.ANY_CONNECTION).send(due);
+            }
+        } catch (InterruptedException closed) {
             Thread.currentThread().interrupt();
+        } catch (RuntimeException broken) {
+            window.failed(broken);
         }
     }
 
-    private void runClosed(Pace.ClosedLoop closed, MeasurementWindow window)
-            throws InterruptedException {
-        int inFlight = closed.inFlight();
-        Semaphore ended = new Semaphore(0);
-        boolean fixedConnections = !closed.inTurn() && inFlight >= load.servers();
-        for (int number = 0; number < inFlight; number++) {
-            new Slot(
-                            window,
-                            ended,
-                            fixedConnections
-                                    ? number % load.connectionCount()
-                                    : Slot.ANY_CONNECTION)
-                    .startNext();
-        }
-        ArrivalSchedule.sleepUntil(window.closesAt());
-        boolean drained = ended.tryAcquire(inFlight, DRAIN_SECONDS, TimeUnit.SECONDS);
-        if (!drained) {
-            window.failed(new IllegalStateException("requests were still open at the end"));
+    private static void sleepUntil(long nanos) throws InterruptedException {
+        for (long left = nanos - System.nanoTime(); left > 0; left = nanos - System.nanoTime()) {
+            TimeUnit.NANOSECONDS.sleep(left);
         }
     }
 
-    private void runOpen(Pace.OpenLoop open, MeasurementWindow window) throws InterruptedException {
-        ArrivalSchedule arrivals = new ArrivalSchedule(open);
-        arrivals.run(window::isClosed, dueAt -> startAt(dueAt, window, arrivals));
-        if (!arrivals.awaitEnds(DRAIN_SECONDS)) {
-            window.failed(new IllegalStateException("requests were still open at the end"));
-        }
-    }
-
-    private void startAt(long dueAt, MeasurementWindow window, ArrivalSchedule arrivals) {
-        long number = sequence.getAndIncrement();
-        int connection = (int) (number % load.connectionCount());
-        load.start(
-                connection,
-                number,
-                new Load.Done() {
-                    @Override
-                    public long dueAt() {
-                        return dueAt;
-                    }
-
-                    @Override
-                    public void succeeded() {
-                        window.succeeded(connection, dueAt, System.nanoTime());
-                        arrivals.ended();
-                    }
-
-                    @Override
-                    public void failed(Throwable cause) {
-                        window.failed(cause);
-                        arrivals.ended();
-                    }
-                });
-    }
-
-    /// One of the requests in flight in a closed loop: when it ends, the next one takes its place
-    /// on the same connection. With fewer slots than servers, each slot uses all connections in
-    /// turn, so that every server gets the same load.
+    /// One of the requests in flight. In a closed loop the next one takes its place when it ends.
     private final class Slot implements Load.Done {
         private static final int ANY_CONNECTION = -1;
 
-        private final MeasurementWindow window;
-        private final Semaphore ended;
-        private final int fixedConnection;
-        private int connection;
-        private long startedAt;
+        private final int connection;
+        private long dueAt;
 
-        Slot(MeasurementWindow window, Semaphore ended, int fixedConnection) {
-            this.window = window;
-            this.ended = ended;
-            this.fixedConnection = fixedConnection;
+        Slot(int connection) {
+            this.connection = connection;
         }
 
-        void startNext() {
-            startedAt = System.nanoTime();
-            if (window.isClosed(startedAt)) {
-                ended.release();
+        void send(long due) {
+            long number = sequence.getAndIncrement();
+            if (number >= endSequence || window.isClosed(due)) {
+                freeSlots.release();
                 return;
             }
-            long number = sequence.getAndIncrement();
-            connection =
-                    fixedConnection == ANY_CONNECTION
-                            ? (int) (number % load.connectionCount())
-                            : fixedConnection;
-            load.start(connection, number, this);
+            dueAt = due;
+            long turn = connection == ANY_CONNECTION ? number : connection;
+            load.start((int) (turn % load.connectionCount()), number, this);
+        }
+
+        @Override
+        public long dueAt() {
+            return dueAt;
         }
 
         @Override
         public void succeeded() {
-            window.succeeded(connection, startedAt, System.nanoTime());
-            startNext();
+            window.succeeded(dueAt, System.nanoTime());
+            ended();
         }
 
         @Override
         public void failed(Throwable cause) {
             window.failed(cause);
-            AFTER_FAILURE.execute(this::startNext);
+            if (pace instanceof Pace.ClosedLoop && endSequence == UNCOUNTED) {
+                AFTER_FAILURE.execute(this::ended);
+            } else {
+                ended();
+            }
+        }
+
+        private void ended() {
+            switch (pace) {
+                case Pace.ClosedLoop _ -> send(System.nanoTime());
+                case Pace.OpenLoop _ -> freeSlots.release();
+            }
         }
     }
 }

@@ -1,20 +1,26 @@
 package io.leme.testbed.load;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
+import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
-import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.rpc.TxnResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Consumer;
+import java.util.function.LongBinaryOperator;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 
 /// Creates the loads of KV requests.
 public final class Loads {
@@ -23,36 +29,79 @@ public final class Loads {
 
     private static final int FILLING_IN_FLIGHT = 16;
 
+    /// Revision and Raft term in the header of a response have a variable size.
+    private static final int MAX_HEADER_CHANGE_BYTES = 64;
+
     private Loads() {}
 
     /// Puts random keys.
     public static Load put(Connections connections, KeyGenerator keys) {
-        return put(connections, keys, _ -> {});
+        return GrpcLoad.of(connections, KVGrpc.getPutMethod(), keys::put);
     }
 
-    public static Load put(
-            Connections connections, KeyGenerator keys, Consumer<PutResponse> reader) {
+    /// Puts random keys, whose values begin with the time at which they were sent.
+    public static Load stampedPut(Connections connections, KeyGenerator keys) {
         return GrpcLoad.of(
                 connections,
                 KVGrpc.getPutMethod(),
-                sequence -> putRequest(keys.key(sequence), keys.value(sequence)),
-                reader);
+                i -> putRequest(keys.key(i), stamped(System.nanoTime(), keys.value(i))));
+    }
+
+    /// Replaces the first 8 bytes of `value` by `nanos`. The result has at least these 8 bytes.
+    static ByteString stamped(long nanos, ByteString value) {
+        byte[] stamped = Arrays.copyOf(value.toByteArray(), Math.max(Long.BYTES, value.size()));
+        ByteBuffer.wrap(stamped).putLong(nanos);
+        return UnsafeByteOperations.unsafeWrap(stamped);
+    }
+
+    /// The transactions by which Kubernetes updates an object: if the key still has the last read
+    /// mod revision, put it, else get it. The mod revisions come from the responses, so nearly
+    /// every transaction puts. One of two concurrent transactions on the same key fails its
+    /// comparison.
+    ///
+    /// @param edits whether a value changes little, and begins with the time at which it was due
+    public static Load updates(Connections connections, KeyGenerator keys, boolean edits) {
+        var modRevisions = new AtomicLongArray(keys.count());
+        return new GrpcLoad(
+                connections,
+                (channel, i, done) -> {
+                    int number = keys.number(i);
+                    ByteString value =
+                            edits ? stamped(done.dueAt(), keys.editedValue(i)) : keys.value(i);
+                    TxnRequest txn = update(keys.at(number), modRevisions.get(number), value);
+                    Consumer<TxnResponse> reader =
+                            answer -> modRevisions.set(number, modRevision(answer));
+                    GrpcLoad.send(channel, KVGrpc.getTxnMethod(), txn, reader, done);
+                });
+    }
+
+    private static TxnRequest update(ByteString key, long modRevision, ByteString value) {
+        var unchanged =
+                Compare.newBuilder()
+                        .setTarget(Compare.CompareTarget.MOD)
+                        .setKey(key)
+                        .setModRevision(modRevision);
+        return TxnRequest.newBuilder()
+                .addCompare(unchanged.setResult(Compare.CompareResult.EQUAL))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(key, value)))
+                .addFailure(
+                        RequestOp.newBuilder()
+                                .setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .build();
+    }
+
+    private static long modRevision(TxnResponse answer) {
+        if (answer.getSucceeded()) {
+            return answer.getHeader().getRevision();
+        }
+        RangeResponse read = answer.getResponses(0).getResponseRange();
+        return read.getKvsCount() == 0 ? 0 : read.getKvs(0).getModRevision();
     }
 
     /// Puts every key once: request number n puts the keys n * 100 to n * 100 + 99, in one
     /// transaction.
     public static FixedCountRun fill(Connections connections, KeyGenerator keys, int inFlight) {
-        Load load =
-                GrpcLoad.of(
-                        connections,
-                        KVGrpc.getTxnMethod(),
-                        sequence -> {
-                            long first = sequence * PUTS_PER_TXN;
-                            return puts(
-                                    keys,
-                                    LongStream.range(
-                                            first, Math.min(keys.count(), first + PUTS_PER_TXN)));
-                        });
+        Load load = batches(connections, keys, (request, part) -> request * PUTS_PER_TXN + part);
         return FixedCountRun.of(load, Math.ceilDiv(keys.count(), PUTS_PER_TXN), inFlight);
     }
 
@@ -62,29 +111,27 @@ public final class Loads {
         fill(connections, keys, FILLING_IN_FLIGHT).require("filling the store");
     }
 
-    /// Puts 100 keys that are far apart in each transaction. All requests together put no key
-    /// twice: every second key if there are 200 keys for each request.
+    /// Transactions of 100 puts.
     ///
-    /// @param requests the number of requests that will be sent
-    public static Load scatter(Connections connections, KeyGenerator keys, long requests) {
+    /// @param numbers that of a key, from those of the request and of its put; too high ones are
+    ///   left out
+    public static Load batches(
+            Connections connections, KeyGenerator keys, LongBinaryOperator numbers) {
         return GrpcLoad.of(
                 connections,
                 KVGrpc.getTxnMethod(),
-                sequence ->
-                        puts(
-                                keys,
-                                LongStream.range(0, PUTS_PER_TXN)
-                                        .map(part -> 2 * (part * requests + sequence))
-                                        .filter(number -> number < keys.count())));
-    }
-
-    private static TxnRequest puts(KeyGenerator keys, LongStream numbers) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        numbers.forEach(number -> {
-            PutRequest put = putRequest(keys.at((int) number), keys.value(number));
-            txn.addSuccess(RequestOp.newBuilder().setRequestPut(put));
-        });
-        return txn.build();
+                sequence -> {
+                    TxnRequest.Builder txn = TxnRequest.newBuilder();
+                    for (int part = 0; part < PUTS_PER_TXN; part++) {
+                        long number = numbers.applyAsLong(sequence, part);
+                        if (number < keys.count()) {
+                            txn.addSuccessBuilder()
+                                    .setRequestPut(
+                                            putRequest(keys.at((int) number), keys.value(number)));
+                        }
+                    }
+                    return txn.build();
+                });
     }
 
     /// Reads one key, or `rangeKeys` adjacent keys if that is above 1.
@@ -94,15 +141,13 @@ public final class Loads {
         return GrpcLoad.of(
                 connections,
                 KVGrpc.getRangeMethod(),
-                sequence -> {
-                    RangeRequest.Builder request =
+                i -> {
+                    var request =
                             RangeRequest.newBuilder()
-                                    .setKey(keys.key(sequence))
+                                    .setKey(keys.key(i))
                                     .setSerializable(serializable);
-                    if (rangeKeys > 1) {
-                        request.setRangeEnd(end).setLimit(rangeKeys);
-                    }
-                    return request.build();
+                    return (rangeKeys > 1 ? request.setRangeEnd(end).setLimit(rangeKeys) : request)
+                            .build();
                 });
     }
 
@@ -111,64 +156,36 @@ public final class Loads {
         return range(connections, keys, 1, false);
     }
 
-    /// Reads all keys. A response of another size than `responseBytes` counts as failed.
-    public static Load fullRange(Connections connections, KeyGenerator keys, long responseBytes) {
-        RangeRequest request = all(keys).build();
-        return GrpcLoad.of(
-                connections,
-                ResponseSizeMarshaller.of(KVGrpc.getRangeMethod()),
-                sequence -> request,
-                bytes -> {
-                    // Revision and Raft term in the header have a variable size.
-                    if (Math.abs(bytes - responseBytes) > 64) {
-                        throw new IllegalStateException(
-                                "a response of %d bytes, not %d".formatted(bytes, responseBytes));
-                    }
-                });
-    }
-
-    /// Reads all keys through RangeStream. A request ends with its last message, and fails if the
-    /// messages together are smaller than `responseBytes`, the size of the range in one message.
-    public static Load fullRangeStream(
-            Connections connections, KeyGenerator keys, long responseBytes) {
-        var method = ResponseSizeMarshaller.of(KVGrpc.getRangeStreamMethod());
+    /// Reads all keys, through Range or RangeStream. A request fails if its response has another
+    /// size than `responseBytes`, or if the messages of its stream together are smaller.
+    public static Load fullRange(
+            Connections connections, KeyGenerator keys, boolean streamed, long responseBytes) {
+        var method =
+                streamed ? sizes(KVGrpc.getRangeStreamMethod()) : sizes(KVGrpc.getRangeMethod());
         RangeRequest request = all(keys).build();
         return new GrpcLoad(
                 connections,
                 (channel, _, done) -> {
                     var bytes = new AtomicLong();
-                    Runnable end = () -> endStream(bytes.get(), responseBytes, done);
+                    Runnable end =
+                            () -> {
+                                long surplus = bytes.get() - responseBytes;
+                                if (streamed
+                                        ? surplus >= 0
+                                        : Math.abs(surplus) <= MAX_HEADER_CHANGE_BYTES) {
+                                    done.succeeded();
+                                } else {
+                                    done.failed(
+                                            new IOException(
+                                                    bytes + " bytes, not " + responseBytes));
+                                }
+                            };
                     GrpcLoad.send(
                             channel,
                             method,
                             request,
                             bytes::addAndGet,
                             Load.Done.of(end, done::failed));
-                });
-    }
-
-    private static void endStream(long bytes, long expected, Load.Done done) {
-        if (bytes < expected) {
-            done.failed(
-                    new IllegalStateException(
-                            "%d bytes in the stream, not %d".formatted(bytes, expected)));
-        } else {
-            done.succeeded();
-        }
-    }
-
-    /// Counts all keys. Another count than that of the generator counts as failed.
-    public static Load count(Connections connections, KeyGenerator keys) {
-        RangeRequest request = all(keys).setCountOnly(true).build();
-        return GrpcLoad.of(
-                connections,
-                KVGrpc.getRangeMethod(),
-                sequence -> request,
-                answer -> {
-                    if (answer.getCount() != keys.count()) {
-                        throw new IllegalStateException(
-                                "a count of %d, not %d".formatted(answer.getCount(), keys.count()));
-                    }
                 });
     }
 
@@ -189,26 +206,23 @@ public final class Loads {
     /// Calls whose responses are received and not parsed.
     public static <Q, A> GrpcLoad.Caller unparsed(
             MethodDescriptor<Q, A> method, LongFunction<Q> requests) {
-        var sizes = ResponseSizeMarshaller.of(method);
-        return (channel, sequence, done) ->
-                GrpcLoad.send(channel, sizes, requests.apply(sequence), _ -> {}, done);
+        var sizes = sizes(method);
+        return (channel, i, done) ->
+                GrpcLoad.send(channel, sizes, requests.apply(i), _ -> {}, done);
     }
 
     public static PutRequest putRequest(ByteString key, ByteString value) {
         return PutRequest.newBuilder().setKey(key).setValue(value).build();
     }
 
-    /// Reads responses as their number of bytes only, because decoding ten thousand keys would cost
-    /// this process more than sending them costs a server.
-    static final class ResponseSizeMarshaller implements MethodDescriptor.Marshaller<Long> {
-        private ResponseSizeMarshaller() {}
+    /// Reads the responses of a method as their number of bytes only, because decoding ten thousand
+    /// keys would cost this process more than sending them costs a server.
+    private static <Q, A> MethodDescriptor<Q, Long> sizes(MethodDescriptor<Q, A> method) {
+        return method.toBuilder(method.getRequestMarshaller(), new ResponseSizeMarshaller())
+                .build();
+    }
 
-        /// Replaces the response type of a method by the response size.
-        static <Q, A> MethodDescriptor<Q, Long> of(MethodDescriptor<Q, A> method) {
-            return method.toBuilder(method.getRequestMarshaller(), new ResponseSizeMarshaller())
-                    .build();
-        }
-
+    private static final class ResponseSizeMarshaller implements MethodDescriptor.Marshaller<Long> {
         @Override
         public InputStream stream(Long value) {
             throw new UnsupportedOperationException("responses are only read");

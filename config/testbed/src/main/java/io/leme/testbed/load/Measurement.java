@@ -15,6 +15,11 @@ public record Measurement(
         long failures,
         Optional<String> firstFailure) {
 
+    /// For figures that involve no requests.
+    public static Measurement none() {
+        return new Measurement(0, 1, new Histogram(3), 0, Optional.empty());
+    }
+
     /// A copy with one more failure.
     public Measurement withFailure(String text) {
         return new Measurement(

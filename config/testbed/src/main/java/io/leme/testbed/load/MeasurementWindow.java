@@ -1,44 +1,49 @@
 package io.leme.testbed.load;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
+import org.jspecify.annotations.Nullable;
 
-/// Records the operations between the end of the warm-up and the end of the measurement.
-///
-/// The operations of one connection are recorded by one thread at a time, its network thread, and
-/// connections share no data. [#failed] may be called on any thread.
+/// Records the operations between the end of the warm-up and the end of the measurement, and all
+/// failures. Thread-safe; each thread has its own histogram, so that threads share no data.
 public final class MeasurementWindow {
     private static final long MAX_NANOS = 600_000_000_000L;
 
-    private final long opensAt;
-    private final long closesAt;
-    private final List<SingleWriterRecorder> recorders = new ArrayList<>();
+    private final Map<Thread, SingleWriterRecorder> recorders = new ConcurrentHashMap<>();
     private final LongAdder failures = new LongAdder();
-    private final AtomicReference<Optional<String>> firstFailure =
-            new AtomicReference<>(Optional.empty());
+    private final AtomicReference<@Nullable Throwable> firstFailure = new AtomicReference<>();
+    private volatile long opensAt = System.nanoTime();
+    private volatile long closesAt = opensAt;
+    private volatile long endsAt = opensAt;
+    private volatile boolean requiresSuccess;
 
-    private volatile boolean ended;
+    /// Begins the warm-up now. Nothing is recorded before this call.
+    public void open(Phases phases) {
+        opensAt = System.nanoTime() + phases.warmUp().toNanos();
+        closesAt = opensAt + phases.measure().toNanos();
+        endsAt = closesAt;
+    }
 
-    public MeasurementWindow(long startNanos, Phases phases, int connectionCount) {
-        this.opensAt = startNanos + phases.warmUp().toNanos();
-        this.closesAt = opensAt + phases.measure().toNanos();
-        for (int i = 0; i < connectionCount; i++) {
-            recorders.add(new SingleWriterRecorder(MAX_NANOS, 3));
+    /// Ends the measured time now, unless it is over. Operations in flight are still recorded.
+    public void end() {
+        long now = System.nanoTime();
+        if (!isClosed(now)) {
+            endsAt = now;
         }
     }
 
-    boolean isClosed(long now) {
-        return ended || now - closesAt >= 0;
+    /// Records no latencies, and ends at the first failure.
+    void requireSuccess() {
+        requiresSuccess = true;
     }
 
-    /// Closes the window early.
-    void end() {
-        ended = true;
+    boolean isClosed(long now) {
+        return now - endsAt >= 0;
     }
 
     long opensAt() {
@@ -50,32 +55,42 @@ public final class MeasurementWindow {
     }
 
     /// Records an operation that was due at `startedAt` and ended at `now`.
-    public void succeeded(int connection, long startedAt, long now) {
-        if (now - opensAt < 0 || now - closesAt > 0) {
-            return;
+    public void succeeded(long startedAt, long now) {
+        if (!requiresSuccess && now - opensAt >= 0 && now - closesAt <= 0) {
+            recorders
+                    .computeIfAbsent(
+                            Thread.currentThread(), _ -> new SingleWriterRecorder(MAX_NANOS, 3))
+                    .recordValue(Math.clamp(now - startedAt, 1, MAX_NANOS));
         }
-        recorders.get(connection).recordValue(Math.clamp(now - startedAt, 1, MAX_NANOS));
     }
 
     public void failed(Throwable cause) {
         failures.increment();
-        if (firstFailure.get().isEmpty()) {
-            firstFailure.compareAndSet(Optional.empty(), Optional.of(text(cause)));
+        firstFailure.compareAndSet(null, cause);
+        if (requiresSuccess) {
+            end();
         }
     }
 
-    private static String text(Throwable cause) {
-        Throwable nestedCause = cause.getCause();
-        return nestedCause == null ? cause.toString() : cause + " (" + nestedCause + ")";
+    /// @throws IllegalStateException with the first failure as its cause, if there was one
+    void throwFailure(String what) {
+        Throwable cause = firstFailure.get();
+        if (cause != null) {
+            throw new IllegalStateException(what + " failed: " + cause, cause);
+        }
     }
 
+    Optional<String> firstFailure() {
+        return Optional.ofNullable(firstFailure.get())
+                .map(cause ->
+                        cause + (cause.getCause() == null ? "" : " (" + cause.getCause() + ")"));
+    }
+
+    /// Called once.
     public Measurement result() {
         Histogram all = new Histogram(MAX_NANOS, 3);
-        for (SingleWriterRecorder recorder : recorders) {
-            all.add(recorder.getIntervalHistogram());
-        }
-        double seconds = (closesAt - opensAt) / 1e9;
-        return new Measurement(
-                all.getTotalCount(), seconds, all, failures.sum(), firstFailure.get());
+        recorders.values().forEach(recorder -> all.add(recorder.getIntervalHistogram()));
+        double seconds = (endsAt - opensAt) / 1e9;
+        return new Measurement(all.getTotalCount(), seconds, all, failures.sum(), firstFailure());
     }
 }

@@ -1,35 +1,34 @@
 package io.leme.testbed.load;
 
+import com.google.protobuf.CodedInputStream;
+import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
-import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.DefaultHttp2DataFrame;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersFrame;
-import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
+import io.netty.handler.codec.http2.Http2ChannelDuplexHandler;
 import io.netty.handler.codec.http2.Http2DataFrame;
-import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2FrameStream;
 import io.netty.handler.codec.http2.Http2HeadersFrame;
-import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2ResetFrame;
 import io.netty.handler.codec.http2.Http2Settings;
-import io.netty.handler.codec.http2.Http2StreamChannel;
-import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
-import io.netty.handler.codec.http2.Http2StreamFrame;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,53 +36,61 @@ import org.jspecify.annotations.Nullable;
 /// received bytes. gRPC's client creates several objects for each response, and at a million
 /// responses a second that would take more CPU time than the server under test.
 ///
-/// Responses are parsed on the event loop. The other methods may be called on any thread.
-final class RawWatchStream implements AutoCloseable {
+/// It runs on the event loop of its connection.
+final class RawWatchStream extends Http2ChannelDuplexHandler {
+    /// The user event after which a stalled stream reads all responses.
+    static final Object READ_ON = new Object();
+
     private static final int WINDOW_BYTES = 1 << 20;
     private static final int PREFIX_BYTES = 5;
 
-    private final Channel connection;
-    private final Http2StreamChannel stream;
-    private final Reader reader;
+    private final URI endpoint;
+    private final List<WatchCreateRequest> requests;
+    private final WatchStreams owner;
 
-    interface Listener {
-        /// The parser is reused for the next response.
-        void onResponse(WatchResponseParser answer);
+    /// The received bytes that are not parsed yet.
+    private final ByteBuf bytes = Unpooled.buffer();
 
-        void failed(Throwable cause);
+    private @Nullable Http2FrameStream stream;
+    private long responsesToRead;
+    private int unacknowledgedBytes;
+
+    /// @param responses number to read before [#READ_ON]
+    RawWatchStream(
+            URI endpoint, List<WatchCreateRequest> requests, long responses, WatchStreams owner) {
+        this.endpoint = endpoint;
+        this.requests = requests;
+        this.responsesToRead = responses;
+        this.owner = owner;
     }
 
-    private RawWatchStream(Channel connection, Http2StreamChannel stream, Reader reader) {
-        this.connection = connection;
-        this.stream = stream;
-        this.reader = reader;
-    }
-
-    /// @param number of the connection to whose endpoint the stream leads
-    /// @param responses number to read before [#readOn] is called
-    static RawWatchStream open(
-            Connections connections, int number, long responses, Listener listener)
-            throws InterruptedException {
-        URI endpoint = connections.endpoint(number);
-        Http2FrameCodec codec =
+    Channel connect(EventLoopGroup loops, Optional<SslContext> tls) throws InterruptedException {
+        var settings = new Http2Settings().pushEnabled(false).initialWindowSize(WINDOW_BYTES);
+        var codec =
                 Http2FrameCodecBuilder.forClient()
-                        .initialSettings(
-                                new Http2Settings()
-                                        .pushEnabled(false)
-                                        .initialWindowSize(WINDOW_BYTES))
+                        .initialSettings(settings)
+                        .gracefulShutdownTimeoutMillis(0)
                         .build();
-        Channel connection =
-                new Bootstrap()
-                        .group(connections.eventLoops())
-                        .channel(NioSocketChannel.class)
-                        .handler(new PipelineInitializer(endpoint, connections.tls(number), codec))
-                        .connect(endpoint.getHost(), endpoint.getPort())
-                        .sync()
-                        .channel();
-        connection.eventLoop().submit(() -> enlargeConnectionWindow(codec)).sync();
-        Reader reader = new Reader(listener, responses);
-        Http2StreamChannel stream =
-                new Http2StreamChannelBootstrap(connection).handler(reader).open().sync().getNow();
+        String host = endpoint.getHost();
+        var pipeline =
+                new ChannelInitializer<Channel>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        // The server's certificate is verified for this host.
+                        tls.map(context ->
+                                        context.newHandler(
+                                                channel.alloc(), host, endpoint.getPort()))
+                                .ifPresent(channel.pipeline()::addLast);
+                        channel.pipeline().addLast(codec, RawWatchStream.this);
+                    }
+                };
+        var bootstrap =
+                new Bootstrap().group(loops).channel(NioSocketChannel.class).handler(pipeline);
+        return bootstrap.connect(host, endpoint.getPort()).sync().channel();
+    }
+
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
         var headers =
                 new DefaultHttp2Headers()
                         .method(HttpMethod.POST.asciiName())
@@ -92,146 +99,79 @@ final class RawWatchStream implements AutoCloseable {
                         .path("/" + WatchGrpc.getWatchMethod().getFullMethodName())
                         .set("content-type", "application/grpc")
                         .set("te", "trailers");
-        stream.writeAndFlush(new DefaultHttp2HeadersFrame(headers)).sync();
-        return new RawWatchStream(connection, stream, reader);
-    }
-
-    /// Enlarges the flow control window of the connection, which HTTP/2 settings do not change.
-    private static Void enlargeConnectionWindow(Http2FrameCodec codec) throws Http2Exception {
-        Http2Connection known = codec.connection();
-        known.local().flowController().incrementWindowSize(known.connectionStream(), WINDOW_BYTES);
-        return null;
-    }
-
-    void send(WatchRequest request) {
-        byte[] message = request.toByteArray();
-        ByteBuf framed = stream.alloc().buffer(PREFIX_BYTES + message.length);
-        framed.writeByte(0).writeInt(message.length).writeBytes(message);
-        var _ = stream.writeAndFlush(new DefaultHttp2DataFrame(framed));
-    }
-
-    /// Reads all further responses.
-    void readOn() {
-        stream.eventLoop().execute(() -> reader.readOn(stream));
+        ByteBuf body = Unpooled.buffer();
+        for (WatchCreateRequest create : requests) {
+            byte[] message =
+                    WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray();
+            body.writeByte(0).writeInt(message.length).writeBytes(message);
+        }
+        stream = newStream();
+        // HTTP/2 settings do not change the flow control window of the connection.
+        var _ = context.write(new DefaultHttp2WindowUpdateFrame(WINDOW_BYTES));
+        var _ = context.write(new DefaultHttp2HeadersFrame(headers).stream(stream));
+        var _ = context.writeAndFlush(new DefaultHttp2DataFrame(body).stream(stream));
     }
 
     @Override
-    public void close() {
-        reader.closed = true;
-        var _ = connection.close();
-    }
-
-    private static final class PipelineInitializer extends ChannelInitializer<Channel> {
-        private final URI endpoint;
-        private final Optional<SslContext> tls;
-        private final Http2FrameCodec codec;
-
-        PipelineInitializer(URI endpoint, Optional<SslContext> tls, Http2FrameCodec codec) {
-            this.endpoint = endpoint;
-            this.tls = tls;
-            this.codec = codec;
-        }
-
-        @Override
-        protected void initChannel(Channel channel) {
-            // The server's certificate is verified for this host.
-            tls.map(context ->
-                            context.newHandler(
-                                    channel.alloc(), endpoint.getHost(), endpoint.getPort()))
-                    .ifPresent(channel.pipeline()::addLast);
-            channel.pipeline().addLast(codec, new Http2MultiplexHandler(new PushRejector()));
-        }
-    }
-
-    private static final class PushRejector extends ChannelInitializer<Channel> {
-        @Override
-        protected void initChannel(Channel channel) {
-            throw new IllegalStateException("the server opened a stream");
-        }
-    }
-
-    /// Splits the bytes of the stream into gRPC messages. An incomplete message stays in `bytes`.
-    private static final class Reader extends SimpleChannelInboundHandler<Http2StreamFrame> {
-        private static final int FIRST_BYTES = 64 * 1024;
-
-        private final Listener listener;
-        private final WatchResponseParser parser = new WatchResponseParser();
-        private byte[] bytes = new byte[FIRST_BYTES];
-        private int length;
-        private long responsesToRead;
-        private volatile boolean closed;
-
-        Reader(Listener listener, long responsesToRead) {
-            this.listener = listener;
-            this.responsesToRead = responsesToRead;
-        }
-
-        @Override
-        protected void channelRead0(ChannelHandlerContext context, Http2StreamFrame frame)
-                throws IOException {
+    public void channelRead(ChannelHandlerContext context, Object frame) throws IOException {
+        try {
             switch (frame) {
                 case Http2DataFrame data -> {
-                    add(data.content());
-                    read(context.channel());
+                    unacknowledgedBytes += data.initialFlowControlledBytes();
+                    bytes.writeBytes(data.content());
+                    parse(context);
                 }
                 case Http2HeadersFrame headers when headers.isEndStream() ->
-                        ended("the server ended a watch stream: " + headers.headers());
-                case Http2ResetFrame reset -> ended("a watch stream was reset: " + reset);
+                        throw new IOException(
+                                "the server ended a watch stream: " + headers.headers());
+                case Http2ResetFrame reset ->
+                        throw new IOException("a watch stream was reset: " + reset);
                 default -> {}
             }
+        } finally {
+            ReferenceCountUtil.release(frame);
         }
+    }
 
-        private void add(ByteBuf more) {
-            int count = more.readableBytes();
-            if (length + count > bytes.length) {
-                bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + count));
-            }
-            more.readBytes(bytes, length, count);
-            length += count;
-        }
-
-        private void read(Channel channel) throws IOException {
-            int next = 0;
-            while (responsesToRead > 0 && length - next >= PREFIX_BYTES) {
-                int size = ByteBuffer.wrap(bytes).getInt(next + 1);
-                if (length - next - PREFIX_BYTES < size) {
-                    break;
-                }
-                parser.read(bytes, next + PREFIX_BYTES, size);
-                next += PREFIX_BYTES + size;
-                responsesToRead--;
-                listener.onResponse(parser);
-            }
-            System.arraycopy(bytes, next, bytes, 0, length - next);
-            length -= next;
-            channel.config().setAutoRead(responsesToRead > 0);
-        }
-
-        private void readOn(Channel channel) {
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) throws IOException {
+        if (READ_ON.equals(event)) {
             responsesToRead = Long.MAX_VALUE;
-            try {
-                read(channel);
-            } catch (IOException malformed) {
-                listener.failed(malformed);
-            }
+            parse(context);
+            context.flush();
         }
+    }
 
-        @Override
-        public void channelInactive(ChannelHandlerContext context) {
-            ended("the connection of a watch stream ended");
-        }
-
-        @Override
-        public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-            if (!closed) {
-                listener.failed(cause);
+    /// Parses the complete messages. A stalled stream acknowledges no bytes, so its window closes.
+    private void parse(ChannelHandlerContext context) throws IOException {
+        WatchResponseParser parser = owner.parserAt(System.nanoTime());
+        while (responsesToRead > 0 && bytes.isReadable(PREFIX_BYTES)) {
+            int start = bytes.readerIndex() + PREFIX_BYTES;
+            int size = bytes.getInt(start - Integer.BYTES);
+            if (!bytes.isReadable(PREFIX_BYTES + size)) {
+                break;
             }
+            bytes.readerIndex(start + size);
+            responsesToRead--;
+            parser.read(CodedInputStream.newInstance(bytes.array(), start, size));
         }
+        bytes.discardReadBytes();
+        owner.count(parser);
+        if (responsesToRead > 0 && unacknowledgedBytes > 0) {
+            var _ =
+                    context.write(
+                            new DefaultHttp2WindowUpdateFrame(unacknowledgedBytes).stream(stream));
+            unacknowledgedBytes = 0;
+        }
+    }
 
-        private void ended(@Nullable String why) {
-            if (!closed) {
-                listener.failed(new IllegalStateException(why));
-            }
-        }
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        owner.failed(new IOException("the connection of a watch stream ended"));
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        owner.failed(cause);
     }
 }

@@ -1,125 +1,182 @@
 package io.leme.testbed.load;
 
 import io.leme.wire.rpc.WatchCreateRequest;
-import io.leme.wire.rpc.WatchRequest;
+import io.netty.channel.Channel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
-/// Watch streams with one connection each, and the watchers on them, assigned in turn.
-///
-/// One thread creates and closes. The listener is called on the network thread of each connection.
+/// Watchers on streams with one connection each. It counts their events, measures their latency,
+/// and keeps the first failure. One thread calls its methods.
 public final class WatchStreams implements AutoCloseable {
-    private static final Duration CREATE_TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    private final List<RawWatchStream> streams = new ArrayList<>();
-    private final Semaphore created = new Semaphore(0);
-    private int watchers;
+    private final List<Channel> channels = new ArrayList<>();
+    private final MeasurementWindow window = new MeasurementWindow();
+    private final LongConsumer revisions;
+    private long created;
+    private long events;
+    private long taken;
+    private BooleanSupplier awaited = () -> false;
+    private volatile boolean closed;
 
-    /// Receives everything that arrives, with the number of the stream. The parser is only valid
-    /// during the call.
-    public interface Listener {
-        void received(int stream, WatchResponseParser parser);
-
-        void failed(Throwable cause);
+    private WatchStreams(LongConsumer revisions) {
+        this.revisions = revisions;
     }
 
-    /// Responses that the client requests: all, or only the first one until [#readOn] is called.
-    public enum FlowControl {
-        ALL,
-        ONE_MESSAGE
+    /// A watcher of all keys, with fragments.
+    public static WatchCreateRequest.Builder ofPrefix(KeyGenerator keys) {
+        return WatchCreateRequest.newBuilder()
+                .setKey(keys.prefix())
+                .setRangeEnd(Loads.endOfPrefix(keys.prefix()))
+                .setFragment(true);
     }
 
-    /// Opens `count` streams to the endpoints of `connections`, in the same order.
-    public static WatchStreams open(
-            Connections connections, int count, FlowControl reading, Listener listener)
-            throws InterruptedException {
-        WatchStreams all = new WatchStreams();
-        long responses = reading == FlowControl.ALL ? Long.MAX_VALUE : 1;
-        for (int i = 0; i < count; i++) {
-            all.streams.add(
-                    RawWatchStream.open(
-                            connections, i, responses, all.new StreamListener(i, listener)));
-        }
-        return all;
-    }
-
-    /// Creates watchers on one stream for each connection, and waits until all are confirmed.
+    /// Creates watchers, assigned to the endpoints of the connections in turn, and waits until the
+    /// server has confirmed all.
     public static WatchStreams watch(
+            Connections connections, int watchers, IntFunction<WatchCreateRequest> requests)
+            throws InterruptedException {
+        return new WatchStreams(_ -> {}).open(connections, watchers, requests, Long.MAX_VALUE);
+    }
+
+    /// Creates watchers like those of API servers, with previous values.
+    public static WatchStreams withPreviousValues(
+            Connections connections, KeyGenerator keys, int watchers) throws InterruptedException {
+        return watch(connections, watchers, _ -> ofPrefix(keys).setPrevKv(true).build());
+    }
+
+    /// Creates one watcher.
+    ///
+    /// @param stalled whether it reads no event until [#readOn]
+    /// @param revisions receives that of each event on the network thread; an exception is a
+    ///   failure
+    public static WatchStreams single(
+            Connections connections,
+            WatchCreateRequest request,
+            boolean stalled,
+            LongConsumer revisions)
+            throws InterruptedException {
+        return new WatchStreams(revisions)
+                .open(connections, 1, _ -> request, stalled ? 1 : Long.MAX_VALUE);
+    }
+
+    private WatchStreams open(
             Connections connections,
             int watchers,
             IntFunction<WatchCreateRequest> requests,
-            Listener listener)
+            long responses)
             throws InterruptedException {
-        var all =
-                open(
-                        connections,
-                        Math.min(connections.size(), watchers),
-                        FlowControl.ALL,
-                        listener);
+        int streams = Math.min(connections.size(), watchers);
         try {
-            IntStream.range(0, watchers).mapToObj(requests).forEach(all::create);
-            all.awaitCreated();
-            return all;
+            for (int i = 0; i < streams; i++) {
+                var own =
+                        IntStream.iterate(i, n -> n < watchers, n -> n + streams)
+                                .mapToObj(requests);
+                var stream =
+                        new RawWatchStream(connections.endpoint(i), own.toList(), responses, this);
+                channels.add(stream.connect(connections.eventLoops(), connections.tls(i)));
+            }
+            await("watchers were created", () -> created, watchers, TIMEOUT);
+            return this;
         } catch (InterruptedException | RuntimeException e) {
-            all.close();
+            close();
             throw e;
         }
     }
 
-    public void create(WatchCreateRequest request) {
-        streams.get(watchers % streams.size())
-                .send(WatchRequest.newBuilder().setCreateRequest(request).build());
-        watchers++;
-    }
-
-    /// Waits until the server has confirmed every watcher.
-    public void awaitCreated() throws InterruptedException {
-        if (!created.tryAcquire(watchers, CREATE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
-            throw new IllegalStateException(
-                    "only %d of %d watchers were created"
-                            .formatted(created.availablePermits(), watchers));
-        }
-        created.release(watchers);
-    }
-
-    /// Requests all further responses.
     public void readOn() {
-        streams.forEach(RawWatchStream::readOn);
+        channels.forEach(each -> each.pipeline().fireUserEventTriggered(RawWatchStream.READ_ON));
+    }
+
+    /// Begins the phases now. An operation is one event at one watcher, and its latency is measured
+    /// from the time in its value ([Loads#stamped]).
+    public void measure(Phases phases) {
+        window.open(phases);
+    }
+
+    /// The result of [#measure]. Called once.
+    public Measurement measurement() {
+        return window.result();
+    }
+
+    public Optional<String> firstFailure() {
+        return window.firstFailure();
+    }
+
+    /// The number of events so far.
+    public synchronized long events() {
+        return events;
+    }
+
+    /// Waits until that many events have arrived since the start.
+    ///
+    /// @throws IllegalStateException if a watch has failed, or after the timeout
+    public void awaitEvents(long count, Duration timeout) throws InterruptedException {
+        await("events have arrived", () -> events, count, timeout);
+    }
+
+    /// Waits for exactly this many events more than at the last call.
+    ///
+    /// @throws IllegalStateException if a watch has failed, or their number is another
+    public synchronized void take(long count) throws InterruptedException {
+        taken += count;
+        awaitEvents(taken, TIMEOUT);
+        if (events != taken) {
+            throw new IllegalStateException(count + events - taken + " events instead of " + count);
+        }
+    }
+
+    private synchronized void await(String what, LongSupplier count, long least, Duration timeout)
+            throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        awaited = () -> count.getAsLong() >= least;
+        while (!awaited.getAsBoolean() && firstFailure().isEmpty()) {
+            if (deadline - System.nanoTime() <= 0) {
+                throw new IllegalStateException(
+                        "only %d of %d %s".formatted(count.getAsLong(), least, what));
+            }
+            TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+        }
+        awaited = () -> false;
+        window.throwFailure("a watch");
+    }
+
+    /// A parser for responses that have arrived at that time.
+    WatchResponseParser parserAt(long now) {
+        return new WatchResponseParser((revision, sentNanos) -> {
+            window.succeeded(sentNanos, now);
+            revisions.accept(revision);
+        });
+    }
+
+    synchronized void count(WatchResponseParser parsed) {
+        created += parsed.created;
+        events += parsed.events;
+        if (parsed.canceled > 0) {
+            failed(new IllegalStateException("the server cancelled a watcher"));
+        } else if (awaited.getAsBoolean()) {
+            notifyAll();
+        }
+    }
+
+    synchronized void failed(Throwable cause) {
+        if (!closed) {
+            window.failed(cause);
+            notifyAll();
+        }
     }
 
     @Override
     public void close() {
-        streams.forEach(RawWatchStream::close);
-    }
-
-    private final class StreamListener implements RawWatchStream.Listener {
-        private final int number;
-        private final Listener listener;
-
-        StreamListener(int number, Listener listener) {
-            this.number = number;
-            this.listener = listener;
-        }
-
-        @Override
-        public void onResponse(WatchResponseParser parser) {
-            if (parser.created()) {
-                created.release();
-            }
-            if (parser.canceled()) {
-                failed(new IllegalStateException("the server cancelled a watcher"));
-            }
-            listener.received(number, parser);
-        }
-
-        @Override
-        public void failed(Throwable cause) {
-            listener.failed(cause);
-        }
+        closed = true;
+        channels.forEach(Channel::close);
     }
 }

@@ -43,6 +43,17 @@ public enum Figure {
     READY("readyMillis", "time to ready", "ms", Better.LESS),
     READY_CPU("cpuSecondsUntilReady", "CPU until ready", "s", Better.LESS),
     LOAD_CPU("cpuSecondsUnderLoad", "CPU in the minute of load", "s", Better.LESS),
+    SOURCE_CPU("sourceCpuPercent", "CPU of the source", "% of a core", Better.LESS),
+    LAG_P50("lagP50Millis", "lag p50", "ms", Better.LESS),
+    LAG_P99("lagP99Millis", "lag p99", "ms", Better.LESS),
+    LONGEST_LAG("longestLagMillis", "longest lag", "ms", Better.LESS),
+    DATABASE("databaseMebibytes", "database", "MiB", Better.LESS),
+    COMPACTIONS("compactions", "compactions", "meanwhile", Better.MORE),
+    SERVING("secondsUntilReads", "linearizable reads after", "s", Better.LESS),
+    EQUAL("secondsUntilEqualHashes", "equal hashes after", "s", Better.LESS),
+    ACKNOWLEDGED("secondsUntilAcknowledged", "acknowledged after", "s", Better.LESS),
+    ARRIVED("secondsUntilAllEvents", "all events at the standby after", "s", Better.LESS),
+    HASH_CPU("cpuSecondsOfHash", "CPU of the source for one hash", "s", Better.LESS),
     CPU("serverCpuSecondsPerMillion", "server CPU", "s per million", Better.LESS),
     IDLE_CPU("idleCpuPercent", "CPU when idle", "% of a core", Better.LESS),
     MEMORY("residentMebibytes", "RSS, largest member", "MiB", Better.LESS),
@@ -82,6 +93,11 @@ public enum Figure {
 
     public String unit() {
         return unit;
+    }
+
+    /// The heading with the unit.
+    public String label() {
+        return heading + " " + unit;
     }
 
     public boolean moreIsBetter() {

@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import org.HdrHistogram.Histogram;
 
 /// Collects samples and problems during a benchmark, and reports its progress.
 public final class ResultCollector {
@@ -54,8 +52,7 @@ public final class ResultCollector {
     /// Adds figures that involve no requests, unless there are none.
     public void addFigures(String scenario, String server, int round, Map<Figure, Double> figures) {
         if (!figures.isEmpty()) {
-            var nothing = new Measurement(0, 1, new Histogram(3), 0, Optional.empty());
-            add(new Sample(scenario, server, round, figures, nothing));
+            add(new Sample(scenario, server, round, figures, Measurement.none()));
         }
     }
 

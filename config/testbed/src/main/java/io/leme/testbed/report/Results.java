@@ -1,8 +1,8 @@
 package io.leme.testbed.report;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// All samples of a comparison, and the problems because of which samples are missing. The first
 /// server is the one that the others are compared with.
@@ -27,11 +27,17 @@ public record Results(String machine, List<Sample> samples, List<String> problem
 
     /// The figures of a scenario, in the order of their declaration.
     public List<Figure> figures(String scenario) {
-        return Arrays.stream(Figure.values())
-                .filter(figure ->
-                        samples.stream()
-                                .filter(sample -> sample.scenario().equals(scenario))
-                                .anyMatch(sample -> sample.figures().containsKey(figure)))
+        return figures(samples.stream().filter(sample -> sample.scenario().equals(scenario)));
+    }
+
+    List<Figure> figures() {
+        return figures(samples.stream());
+    }
+
+    private static List<Figure> figures(Stream<Sample> some) {
+        return some.flatMap(sample -> sample.figures().keySet().stream())
+                .distinct()
+                .sorted()
                 .toList();
     }
 

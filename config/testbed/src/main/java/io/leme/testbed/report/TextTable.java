@@ -1,15 +1,25 @@
 package io.leme.testbed.report;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Formats the results as text tables, one for each scenario.
 public final class TextTable {
+    /// The system property that has all tables written in Markdown.
+    public static final String MARKDOWN_PROPERTY = "leme.bench.markdown";
+
     private TextTable() {}
 
     public static String of(Results results) {
+        if (Boolean.getBoolean(MARKDOWN_PROPERTY)) {
+            return inOneTable(results);
+        }
         String tables =
                 results.scenarios().stream()
                         .map(scenario -> of(results, scenario))
@@ -23,24 +33,53 @@ public final class TextTable {
             return problems(results);
         }
         String server = results.servers().getFirst();
-        List<Figure> figures =
-                results.samples().stream()
-                        .flatMap(sample -> sample.figures().keySet().stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
+        List<Figure> figures = results.figures();
         List<List<String>> rows = new ArrayList<>();
         rows.add(heading(server, figures));
         for (String scenario : results.scenarios()) {
             List<Sample> samples = results.of(scenario, server);
-            List<String> cells = new ArrayList<>(List.of("  " + scenario));
-            for (Figure figure : figures) {
-                double median = figure.over(samples).median();
-                cells.add(Double.isFinite(median) ? Spread.format(median) : "");
-            }
-            rows.add(cells);
+            rows.add(
+                    cells(
+                            scenario,
+                            figures,
+                            figure -> {
+                                double median = figure.over(samples).median();
+                                return Double.isFinite(median) ? Spread.format(median) : "";
+                            }));
         }
         return layOut(rows) + problems(results);
+    }
+
+    /// The results of one server, with a column for each step of its run.
+    public static String byFigure(Results results) {
+        List<Map<String, String>> columns = new ArrayList<>();
+        for (Sample step : results.samples()) {
+            var column = new LinkedHashMap<>(Map.of(step.server(), step.scenario()));
+            new TreeMap<>(step.figures())
+                    .forEach((figure, value) -> column.put(figure.label(), Spread.format(value)));
+            column.put("failed requests", Long.toString(step.measurement().failures()));
+            columns.add(column);
+        }
+        return ofColumns(columns) + failuresAndProblems(results);
+    }
+
+    /// A row for each scenario and server.
+    static String inOneTable(Results results) {
+        List<Figure> figures = results.figures().stream().filter(each -> !each.isCheck()).toList();
+        List<List<String>> rows = new ArrayList<>(List.of(heading("scenario: server", figures)));
+        for (String scenario : results.scenarios()) {
+            for (String server : results.servers(scenario)) {
+                rows.add(row(scenario + ": " + server, figures, results.of(scenario, server)));
+            }
+        }
+        return layOut(rows) + failuresAndProblems(results);
+    }
+
+    private static String failuresAndProblems(Results results) {
+        return results.scenarios().stream()
+                        .map(each -> failures(results, each, each + ": "))
+                        .collect(Collectors.joining())
+                + problems(results);
     }
 
     private static String problems(Results results) {
@@ -55,29 +94,25 @@ public final class TextTable {
         rows.add(heading("server", figures));
         List<String> servers = results.servers(scenario);
         for (String server : servers) {
-            rows.add(row(results, scenario, server));
+            rows.add(row(server, figures, results.of(scenario, server)));
         }
         for (String other : servers.subList(1, servers.size())) {
             rows.add(ratios(results, scenario, servers.getFirst(), other));
         }
-        return "%s%n%s%s".formatted(scenario, layOut(rows), failures(results, scenario, servers));
+        return "%s%n%s%s".formatted(scenario, layOut(rows), failures(results, scenario, ""));
     }
 
-    /// @param first heading of the first column
+    private static List<String> cells(
+            String first, List<Figure> figures, Function<Figure, String> cell) {
+        return Stream.concat(Stream.of("  " + first), figures.stream().map(cell)).toList();
+    }
+
     private static List<String> heading(String first, List<Figure> figures) {
-        List<String> cells = new ArrayList<>(List.of("  " + first));
-        for (Figure figure : figures) {
-            cells.add(figure.heading() + " " + figure.unit());
-        }
-        return cells;
+        return cells(first, figures, Figure::label);
     }
 
-    private static List<String> row(Results results, String scenario, String server) {
-        List<String> cells = new ArrayList<>(List.of("  " + server));
-        for (Figure figure : results.figures(scenario)) {
-            cells.add(cell(figure.over(results.of(scenario, server))));
-        }
-        return cells;
+    private static List<String> row(String first, List<Figure> figures, List<Sample> rounds) {
+        return cells(first, figures, figure -> cell(figure.over(rounds)));
     }
 
     public static String cell(Spread spread) {
@@ -90,26 +125,31 @@ public final class TextTable {
 
     private static List<String> ratios(
             Results results, String scenario, String first, String other) {
-        List<String> cells = new ArrayList<>(List.of("  " + first + " / " + other));
-        for (Figure figure : results.figures(scenario)) {
-            double ratio = results.ratio(figure, scenario, first, other);
-            boolean comparable = !figure.isCheck() && Double.isFinite(ratio) && ratio >= 0;
-            cells.add(comparable ? Spread.format(ratio) + " x" : "");
-        }
-        return cells;
+        return cells(
+                first + " / " + other,
+                results.figures(scenario),
+                figure -> {
+                    double ratio = results.ratio(figure, scenario, first, other);
+                    boolean comparable = !figure.isCheck() && Double.isFinite(ratio) && ratio >= 0;
+                    return comparable ? Spread.format(ratio) + " x" : "";
+                });
     }
 
-    private static String failures(Results results, String scenario, List<String> servers) {
-        StringBuilder text = new StringBuilder();
-        for (String server : servers) {
-            results.failures(scenario, server)
-                    .ifPresent(what -> text.append("  ! %s: %s%n".formatted(server, what)));
-        }
-        return text.toString();
+    private static String failures(Results results, String scenario, String prefix) {
+        return results.servers(scenario).stream()
+                .flatMap(server ->
+                        results
+                                .failures(scenario, server)
+                                .map(what -> "  ! %s%s: %s%n".formatted(prefix, server, what))
+                                .stream())
+                .collect(Collectors.joining());
     }
 
     /// Aligns the cells of rows of equal length in columns.
     public static String layOut(List<List<String>> rows) {
+        if (Boolean.getBoolean(MARKDOWN_PROPERTY)) {
+            return markdown(rows);
+        }
         int columns = rows.getFirst().size();
         int[] widths = new int[columns];
         for (List<String> row : rows) {
@@ -126,6 +166,13 @@ public final class TextTable {
             text.append(line.toString().stripTrailing()).append(System.lineSeparator());
         }
         return text.toString();
+    }
+
+    static String markdown(List<List<String>> rows) {
+        List<String> lines = new ArrayList<>();
+        rows.forEach(row -> lines.add("| " + String.join(" | ", row).strip() + " |"));
+        lines.add(1, "|---".repeat(rows.getFirst().size()) + "|");
+        return "\n" + String.join("\n", lines) + "\n\n";
     }
 
     /// A table with one row for each label that occurs in any of the columns.

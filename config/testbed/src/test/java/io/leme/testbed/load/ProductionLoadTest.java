@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,11 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ProductionLoadTest {
     @Test
-    void randomArrivalsHaveExponentialGapsWhateverTheResponsesDo() throws InterruptedException {
-        List<Long> due = new ArrayList<>();
-
-        new ArrivalSchedule(new Pace.OpenLoop(100_000, 5000, Pace.Arrivals.RANDOM))
-                .run(dueAt -> due.size() == 5000, due::add);
+    void randomArrivalsHaveExponentialGaps() {
+        var pace = new Pace.OpenLoop(100_000, 5000, Pace.Arrivals.RANDOM);
+        List<Long> due = LongStream.generate(pace.dueTimes(0)).limit(5000).boxed().toList();
 
         assertThat((due.getLast() - due.getFirst()) / 4999).isBetween(9_500L, 10_500L);
         assertThat(

@@ -33,6 +33,14 @@ class SuccessTimesTest {
         assertThat(times().longestGap(-30, 70)).hasNanos(100);
     }
 
+    @Test
+    void theRateOfAnIntervalContainsItsBeginButNotItsEnd() {
+        SuccessTimes times = times(-11, -10, -1, 0, 10);
+
+        assertThat(times.perSecond(-10, 0)).isEqualTo(2e8);
+        assertThat(times.perSecond(0, 10)).isEqualTo(1e8);
+    }
+
     private static SuccessTimes times(long... nanos) {
         SuccessTimes times = new SuccessTimes();
         for (long time : nanos) {

@@ -78,6 +78,19 @@ class ResultsTest {
     }
 
     @Test
+    void markdownHasARuleBelowItsHeading() {
+        assertThat(TextTable.markdown(List.of(List.of("  server", "rate"), List.of("  leme", "2"))))
+                .isEqualTo("\n| server | rate |\n|---|---|\n| leme | 2 |\n\n");
+    }
+
+    @Test
+    void oneTableHasARowForEachScenarioAndServer() {
+        assertThat(TextTable.inOneTable(results))
+                .containsSubsequence(
+                        "put: leme", "2,000 [1,000-3,000]", "put: etcd", "watch: leme", "! count");
+    }
+
+    @Test
     void thePageLoadsNoOtherFiles() {
         assertThat(HtmlPage.of(results))
                 .contains("<svg", "put", "leme", "etcd")

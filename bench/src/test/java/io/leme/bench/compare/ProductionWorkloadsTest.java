@@ -4,21 +4,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Programs;
 import io.leme.testbed.cluster.LocalCluster.Network;
-import io.leme.testbed.cluster.ResourceMeter;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.Sample;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
 @Tag("cluster")
-class ProductionWorkloadTest {
+class ProductionWorkloadsTest {
     /// With etcd, because six starts of a JVM take too long, and the workload is the same.
     @Test
     void oneClusterServesADelayedOpenLoopAndARollingRestart(@TempDir Path directory)
@@ -31,11 +32,11 @@ class ProductionWorkloadTest {
                         .with("--election-timeout=500");
         Programs.require("etcd");
         try (ClusterUnderTest tested =
-                ClusterUnderTest.start(etcd, open, Network.PLAIN, directory, text -> {})) {
+                ClusterUnderTest.start(etcd, 3, Network.PROXIED, directory)) {
             List<Long> processes = tested.cluster().processIds();
 
-            RunResult delayed = runUntilEvents(tested.preparedFor(open, text -> {}), open);
-            RunResult restarted = run(tested.preparedFor(restart, text -> {}), restart, 1);
+            Sample delayed = runUntilEvents(tested, open);
+            Sample restarted = run(tested, restart, 1);
 
             assertThat(delayed.measurement().firstFailure()).isEmpty();
             assertThat(delayed.figures().get(Figure.P50)).isGreaterThanOrEqualTo(40);
@@ -47,22 +48,24 @@ class ProductionWorkloadTest {
     }
 
     /// Measures again for longer if a loaded machine had no write or event.
-    private static RunResult runUntilEvents(ClusterUnderTest tested, Scenario scenario)
+    private static Sample runUntilEvents(ClusterUnderTest tested, Scenario scenario)
             throws IOException, InterruptedException {
         for (long millis = 400; ; millis *= 2) {
-            RunResult result = run(tested, scenario, millis);
+            Sample result = run(tested, scenario, millis);
             boolean measured =
-                    result.operations() > 0 && result.figures().containsKey(Figure.EVENT_P50);
+                    result.measurement().operations() > 0
+                            && result.figures().containsKey(Figure.EVENT_P50);
             if (measured || millis > 20_000) {
                 return result;
             }
         }
     }
 
-    private static RunResult run(ClusterUnderTest tested, Scenario scenario, long millis)
+    private static Sample run(ClusterUnderTest tested, Scenario scenario, long millis)
             throws IOException, InterruptedException {
         Phases phases = new Phases(Duration.ZERO, Duration.ofMillis(millis));
-        ResourceMeter meter = new ResourceMeter(tested.cluster());
-        return tested.workload().run(scenario.pace(), phases, meter);
+        return Workloads.prepare(scenario, tested, tested.closer(), text -> {})
+                .on(tested, scenario.pace(), phases, List.of())
+                .sample("", 1, Optional.empty());
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.cost.ThreadTimes.NamedTime;
+import io.leme.testbed.load.Phases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-final class SerialCostsTest {
+final class SerialThreadTest {
     @Test
     void theBusiestThreadOfAnyMemberBoundsTheRate() {
         var before = new ThreadTimes(Map.of("1", new NamedTime("sweep", 900_000)));
@@ -36,7 +37,7 @@ final class SerialCostsTest {
                 after.since(before)
                         .namedAsIn("\"a@group-1-StateMachineUpdater\" #9 [3] nid=3 runnable");
 
-        assertThat(new SerialCosts("load", 10, members, new ThreadTimes(Map.of())).cells())
+        assertThat(SerialThread.column("load", 10, members, new ThreadTimes(Map.of())))
                 .containsEntry("sweep", "4.50")
                 .containsEntry("gateway's connection, in the store", "-")
                 .containsEntry("narrowest", "apply")
@@ -53,8 +54,8 @@ final class SerialCostsTest {
                                 "2",
                                 new NamedTime("leme-client-listeners-2", 2000)));
 
-        assertThat(new SerialCosts("load", 1, new ThreadTimes(Map.of()), gateway).micros())
-                .isEqualTo(Map.of(SerialThread.GATEWAY_FEED, 3.0));
+        assertThat(SerialThread.column("load", 1, new ThreadTimes(Map.of()), gateway))
+                .containsEntry("gateway's watch of the store", "3.00");
     }
 
     @Test
@@ -62,12 +63,12 @@ final class SerialCostsTest {
     @Tag("benchmark")
     @EnabledOnOs(OS.LINUX)
     void findsEverySerialThreadInRunningServers(@TempDir Path root) throws Exception {
-        var plan = new SerialRun.Plan(Duration.ZERO, Duration.ZERO, 100, ShortLivedJvm.options());
+        var once = Phases.of(Duration.ofNanos(1));
 
-        var micros = SerialRun.measure(plan, root, _ -> {}).getLast().micros();
+        var micros = SerialRun.measure(once, 100, ShortLivedJvm.options(), root).getLast();
 
-        assertThat(micros).containsOnlyKeys(SerialThread.values());
-        assertThat(micros.get(SerialThread.SWEEP)).isPositive();
-        assertThat(micros.get(SerialThread.GATEWAY_CONNECTION)).isPositive();
+        assertThat(micros).doesNotContainValue("-");
+        assertThat(micros.get("sweep")).isNotEqualTo("0.00");
+        assertThat(micros.get("gateway's connection, in the gateway")).isNotEqualTo("0.00");
     }
 }

@@ -7,6 +7,7 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.Sample;
 import java.nio.file.Path;
@@ -22,12 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @Tag("cluster")
 @Tag("benchmark")
-class LeaderChangeWorkloadTest {
+class MemberChangesTest {
     @TempDir private Path directory;
 
     @Test
     void putsSucceedAfterEachKillOfTheLeader() throws InterruptedException {
-        Results results = comparison("failover:3:200:2", text -> {}).run("a test");
+        Results results = run("failover:3:200:2", text -> {});
 
         Sample sample = onlySample(results);
         assertThat(sample.measurement().operations()).isPositive();
@@ -40,7 +41,7 @@ class LeaderChangeWorkloadTest {
 
     @Test
     void everyCallOfMoveLeaderIsCounted() throws InterruptedException {
-        Results results = comparison("move-leader:3:200:2", text -> {}).run("a test");
+        Results results = run("move-leader:3:200:2", text -> {});
 
         Sample sample = onlySample(results);
         assertThat(sample.figures()).containsEntry(Figure.CALLS, 2.0);
@@ -53,17 +54,15 @@ class LeaderChangeWorkloadTest {
 
     @Test
     void anInterruptedFailoverLeavesNoData() {
-        Comparison comparison =
-                comparison(
-                        "failover:3:200:2",
-                        text -> {
-                            if (text.contains("killed leader")) {
-                                Thread.currentThread().interrupt();
-                            }
-                        });
+        Consumer<String> interrupting =
+                text -> {
+                    if (text.contains("killed leader")) {
+                        Thread.currentThread().interrupt();
+                    }
+                };
 
-        assertThatThrownBy(() -> comparison.run("a test")).isInstanceOf(InterruptedException.class);
-
+        assertThatThrownBy(() -> run("failover:3:200:2", interrupting))
+                .isInstanceOf(InterruptedException.class);
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -73,7 +72,7 @@ class LeaderChangeWorkloadTest {
         return results.samples().getFirst();
     }
 
-    private Comparison comparison(String scenario, Consumer<String> progress) {
+    private Results run(String scenario, Consumer<String> progress) throws InterruptedException {
         ComparisonPlan plan =
                 new ComparisonPlan(
                         1,
@@ -84,11 +83,9 @@ class LeaderChangeWorkloadTest {
                         0,
                         Network.PLAIN,
                         directory);
-        return new Comparison(
-                List.of(ServerProgram.leme(ShortLivedJvm.options())),
-                List.of(Scenario.parse(scenario)),
-                plan,
-                progress,
-                found -> {});
+        var results = new ResultCollector(progress);
+        new Comparison(List.of(ServerProgram.leme(ShortLivedJvm.options())), plan, results)
+                .run(List.of(Scenario.parse(scenario)), () -> {});
+        return results.results("a test");
     }
 }

@@ -6,6 +6,7 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the scenario with few keys, on a cluster of its own, because it crashes and restarts the
 /// members.
 @Tag("process")
-class LargeStoreWorkloadTest {
+class LargeStoreRunTest {
     @TempDir private Path directory;
 
     @Test
@@ -56,6 +57,8 @@ class LargeStoreWorkloadTest {
                         directory);
         List<ServerProgram> leme = List.of(ServerProgram.leme(ShortLivedJvm.options()));
         List<Scenario> one = List.of(Scenario.parse(scenario));
-        return new Comparison(leme, one, plan, progress::add, found -> {}).run("a test");
+        var results = new ResultCollector(progress::add);
+        new Comparison(leme, plan, results).run(one, () -> {});
+        return results.results("a test");
     }
 }

@@ -1,0 +1,151 @@
+package io.leme.bench.compare;
+
+import io.grpc.StatusRuntimeException;
+import io.leme.testbed.cluster.ClusterLeader;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.MeasurementWindow;
+import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.SuccessTimes;
+import io.leme.testbed.report.Figure;
+import io.leme.testbed.report.Spread;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/// Writes in an open loop while members are killed or restarted, or the leader is moved. In a
+/// closed loop, requests that a lost leader never answers would keep new ones from being sent to
+/// the next.
+///
+/// The trial's measured time is the pause before the first change and after each. It counts no
+/// operations, because the CPU time of the processes that have ended is unknown.
+record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<String> progress) {
+    private static final Pace WARM_UP_PACE = new Pace.ClosedLoop(64);
+    private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration MAX_TRANSFER_TIME = Duration.ofMinutes(1);
+
+    MemberChanges(Trial trial, Load writes, Consumer<String> progress) {
+        this(trial, writes, new SuccessTimes(), progress);
+    }
+
+    /// Kills the leader a number of times, and restarts it with its data when writes succeed
+    /// without it.
+    void killLeaders(int kills) throws IOException, InterruptedException {
+        double[] gapMillis = new double[kills];
+        try (var leadership = ClusterLeader.of(trial.cluster.target());
+                var load = startAfterWarmUp()) {
+            Thread.sleep(trial.phases.measure());
+            for (int kill = 0; kill < kills; kill++) {
+                int leader = leadership.awaitLeader();
+                long before = System.nanoTime();
+                trial.cluster.kill(leader);
+                progress.accept("  killed leader %d of %d".formatted(kill + 1, kills));
+                long killed = System.nanoTime();
+                if (!Polling.until(
+                        FAILOVER_TIMEOUT, Polling.FAST, () -> times.hasSuccessDueAfter(killed))) {
+                    String cause = load.stop().firstFailure().orElse("none failed");
+                    throw new IllegalStateException("no request succeeded for a minute; " + cause);
+                }
+                restart(leader);
+                leadership.reconnect();
+                gapMillis[kill] = times.longestGap(before, System.nanoTime()).toNanos() / 1e6;
+            }
+            Spread gaps = Spread.of(gapMillis);
+            trial.reportOnly(stop(load))
+                    .put(Figure.GAP, gaps.median())
+                    .put(Figure.LONGEST_GAP, gaps.greatest());
+        }
+    }
+
+    /// Calls MoveLeader a number of times, for at most a minute, one call after another. The target
+    /// is each of the other members in turn. The latencies are those of all calls, including failed
+    /// ones.
+    void moveLeader(int moves) throws InterruptedException {
+        int size = trial.cluster.size();
+        try (var leadership = ClusterLeader.of(trial.cluster.target());
+                var load = startAfterWarmUp()) {
+            Thread.sleep(trial.phases.measure());
+            var calls = new MeasurementWindow();
+            calls.open(Phases.ENDLESS);
+            long start = System.nanoTime();
+            for (int i = 0;
+                    i < moves && System.nanoTime() - start < MAX_TRANSFER_TIME.toNanos();
+                    i++) {
+                int leader = leadership.awaitLeader();
+                long target = leadership.id((leader + 1 + i % (size - 1)) % size);
+                long called = System.nanoTime();
+                try {
+                    leadership.move(leader, target);
+                } catch (StatusRuntimeException failure) {
+                    calls.failed(failure);
+                }
+                calls.succeeded(called, System.nanoTime());
+            }
+            calls.end();
+            Thread.sleep(trial.phases.measure());
+            trial.putMillis(Figure.LONGEST_GAP, times.longestGap(start, System.nanoTime()));
+            stop(load)
+                    .firstFailure()
+                    .ifPresent(why -> progress.accept("  first put that failed: " + why));
+            Measurement all = calls.result();
+            long moved = all.operations() - all.failures();
+            trial.reportOnly(
+                            new Measurement(
+                                    moved,
+                                    all.seconds(),
+                                    all.latencyNanos(),
+                                    all.failures(),
+                                    all.firstFailure()))
+                    .put(Figure.CALLS, (double) all.operations())
+                    .put(Figure.SUCCEEDED, (double) moved)
+                    .put(Figure.P50, all.latencyMillis(50))
+                    .put(Figure.P99, all.latencyMillis(99));
+        }
+    }
+
+    /// Stops each member with SIGTERM, and starts it again.
+    void restartInTurn() throws IOException, InterruptedException {
+        try (var load = start()) {
+            Thread.sleep(trial.phases.warmUp());
+            trial.meter.start();
+            long start = System.nanoTime();
+            for (int member = 0; member < trial.cluster.size(); member++) {
+                trial.cluster.stop(member);
+                progress.accept(
+                        "  stopped member %d of %d".formatted(member + 1, trial.cluster.size()));
+                restart(member);
+            }
+            trial.putMillis(Figure.LONGEST_GAP, times.longestGap(start, System.nanoTime()));
+            trial.reportRate(stop(load));
+        }
+    }
+
+    private LoadDriver start() {
+        return LoadDriver.start(
+                times.recording(trial.connections.skippingDisconnected(writes)), trial.pace);
+    }
+
+    private LoadDriver startAfterWarmUp() throws InterruptedException {
+        if (trial.phases.warmUp().isPositive()) {
+            var _ = new LoadDriver(writes, WARM_UP_PACE, Phases.of(trial.phases.warmUp())).run();
+        }
+        trial.meter.start();
+        return start();
+    }
+
+    private void restart(int member) throws IOException, InterruptedException {
+        trial.cluster.restart(member);
+        trial.connections.reconnect();
+        Thread.sleep(trial.phases.measure());
+    }
+
+    private Measurement stop(LoadDriver load) throws InterruptedException {
+        trial.meter.stop();
+        Measurement all = load.stop();
+        trial.put(Figure.FAILED_PUTS, (double) all.failures());
+        return all;
+    }
+}
