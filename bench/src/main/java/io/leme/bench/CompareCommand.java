@@ -3,6 +3,7 @@ package io.leme.bench;
 import io.leme.bench.compare.Comparison;
 import io.leme.bench.compare.ComparisonPlan;
 import io.leme.bench.compare.Scenario;
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.testbed.cluster.LocalCluster.Network;

@@ -2,6 +2,7 @@ package io.leme.bench;
 
 import io.leme.bench.cost.CostRun;
 import io.leme.bench.cost.SerialRun;
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ProcFiles;
 import io.leme.testbed.load.Phases;

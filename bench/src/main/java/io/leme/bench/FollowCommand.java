@@ -3,6 +3,7 @@ package io.leme.bench;
 import io.grpc.StatusRuntimeException;
 import io.leme.bench.compare.ClusterUnderTest;
 import io.leme.bench.compare.Trial;
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalCluster.Network;

@@ -4,6 +4,7 @@ import io.leme.bench.growth.ApiGrowth;
 import io.leme.bench.growth.GrowthRow;
 import io.leme.bench.growth.GrowthRun;
 import io.leme.bench.growth.StoreGrowth;
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.ServerProgram;

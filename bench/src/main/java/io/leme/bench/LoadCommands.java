@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;

@@ -1,6 +1,7 @@
 package io.leme.bench;
 
 import io.leme.bench.command.BenchCommands;
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
 import io.leme.store.config.Release;

@@ -4,6 +4,7 @@ import io.leme.bench.rig.ControlPlaneCost;
 import io.leme.bench.rig.Rig;
 import io.leme.bench.rig.RigControlPlane;
 import io.leme.bench.rig.RigSettings;
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.testbed.load.Phases;

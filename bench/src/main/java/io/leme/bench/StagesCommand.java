@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.leme.bench.run.BenchCommand;
 import io.leme.bench.stages.PathStage;
 import io.leme.bench.stages.StageCost;
 import io.leme.bench.stages.StageResults;

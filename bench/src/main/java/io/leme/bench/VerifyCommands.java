@@ -2,6 +2,7 @@ package io.leme.bench;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.leme.bench.run.BenchCommand;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.bench.verify.gateway.GatewayRound;

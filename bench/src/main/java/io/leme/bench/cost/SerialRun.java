@@ -1,15 +1,16 @@
 package io.leme.bench.cost;
 
+import static io.leme.testbed.http.HttpProtocol.HTTP_2;
+
 import io.leme.bench.compare.ClusterUnderTest;
-import io.leme.bench.gateway.BenchNamespace;
-import io.leme.bench.gateway.DeploymentPods;
+import io.leme.testbed.body.BenchNamespace;
+import io.leme.testbed.body.DeploymentPods;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerPorts;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.http.HttpConnector;
-import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.FixedCountRun;
 import io.leme.testbed.load.KeyGenerator;
@@ -86,11 +87,12 @@ public final class SerialRun {
         var gateway =
                 LocalApiServer.gateway(
                         home, store.endpoints(), ServerPorts.next(), javaOptions, flags);
-        var connector =
-                new HttpConnector(
-                        tested.closer().add(gateway).awaitReady().endpoint(), HttpProtocol.HTTP_2);
+        ApiEndpoint admin = tested.closer().add(gateway).awaitReady().endpoint();
         try (var client =
-                connector.open(GATEWAY_CONNECTIONS, Math.ceilDiv(IN_FLIGHT, GATEWAY_CONNECTIONS))) {
+                admin.connect(
+                        HTTP_2,
+                        GATEWAY_CONNECTIONS,
+                        Math.ceilDiv(IN_FLIGHT, GATEWAY_CONNECTIONS))) {
             var namespace = BenchNamespace.create(client);
             var pods = DeploymentPods.prepare(namespace, round / VERSIONS_PER_KEY, POD_BYTES);
             pods.startAll(client);

@@ -38,7 +38,7 @@ import java.util.Optional;
 final class ApiCeiling {
     private static final int MAX_BODY_BYTES = 1 << 20;
     private static final byte[] OBJECT =
-            "{\"metadata\":{\"resourceVersion\":\"1\",\"filler\":\"%s\"}}"
+            "{\"metadata\":{\"name\":\"node-000000\",\"resourceVersion\":\"1\",\"filler\":\"%s\"}}"
                     .formatted("x".repeat(3000))
                     .getBytes(StandardCharsets.US_ASCII);
 

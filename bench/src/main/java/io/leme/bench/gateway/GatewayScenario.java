@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /// The scenarios of `leme bench gateway`.
-public enum GatewayScenario {
+enum GatewayScenario {
     /// Measures the first two minutes after the start.
     COLD(Group.COLD),
     /// Creates the first small pods of a new server, in protobuf.
@@ -37,7 +37,7 @@ public enum GatewayScenario {
     private final Group group;
 
     /// Scenarios that run together. Two groups don't share the servers that a run starts.
-    public enum Group {
+    enum Group {
         COLD,
         FIRST_CREATES,
         SMALL_OBJECTS,
@@ -53,13 +53,13 @@ public enum GatewayScenario {
     }
 
     /// The name on the command line.
-    public String title() {
+    String title() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /// @param names those of the command line; `all` stands for the scenarios with small objects
     /// @throws IllegalArgumentException if there is no such scenario
-    public static List<GatewayScenario> parseAll(List<String> names) {
+    static List<GatewayScenario> parseAll(List<String> names) {
         return names.stream().flatMap(GatewayScenario::parse).distinct().sorted().toList();
     }
 

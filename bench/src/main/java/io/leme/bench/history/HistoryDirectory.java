@@ -1,15 +1,13 @@
 package io.leme.bench.history;
 
-import static io.leme.testbed.http.HttpProtocol.HTTP_2;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.bench.gateway.BenchNamespace;
 import io.leme.client.LemeClient;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
+import io.leme.testbed.body.BenchNamespace;
+import io.leme.testbed.body.StoredPods;
 import io.leme.testbed.cluster.LocalApiServer;
-import io.leme.testbed.http.HttpConnections;
-import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.ApiCaller;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +21,13 @@ import java.util.function.Consumer;
 /// A directory with the data of a `leme up` whose store has a long history.
 ///
 /// @param javaOptions of `leme up`
-public record HistoryDirectory(Path root, List<String> javaOptions) {
+record HistoryDirectory(Path root, List<String> javaOptions) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final int PODS_PER_DEPLOYMENT = 50;
     private static final int DEPLOYMENTS_PER_NAMESPACE = 10;
 
     /// Writes the history, unless the directory has it from an earlier run.
-    public WrittenHistory prepare(HistoryPlan plan, Consumer<String> progress)
+    WrittenHistory prepare(WrittenHistory.Size plan, Consumer<String> progress)
             throws IOException, InterruptedException {
         Path description = root.resolve("history.json");
         if (Files.exists(description)) {
@@ -58,17 +56,18 @@ public record HistoryDirectory(Path root, List<String> javaOptions) {
         return root.resolve("up/store");
     }
 
-    private List<PodTemplate> templates(HistoryPlan plan) throws IOException, InterruptedException {
-        List<PodTemplate> templates = new ArrayList<>();
+    private List<StoredPods> templates(WrittenHistory.Size plan)
+            throws IOException, InterruptedException {
+        List<StoredPods> templates = new ArrayList<>();
         int deployments = Math.ceilDiv(plan.pods(), PODS_PER_DEPLOYMENT);
         try (LocalApiServer server = start();
-                HttpConnections api = new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
+                ApiCaller api = server.endpoint().connect()) {
             while (templates.size() < deployments) {
                 BenchNamespace namespace = BenchNamespace.create(api);
                 for (int i = 0;
                         i < DEPLOYMENTS_PER_NAMESPACE && templates.size() < deployments;
                         i++) {
-                    templates.add(PodTemplate.create(api, namespace, templates.size()));
+                    templates.add(StoredPods.create(namespace, templates.size()));
                 }
             }
         }
@@ -77,7 +76,7 @@ public record HistoryDirectory(Path root, List<String> javaOptions) {
 
     /// Runs the store in this process, without the gateway, the network and syncs of the log.
     private WrittenHistory write(
-            HistoryPlan plan, List<PodTemplate> templates, Consumer<String> progress)
+            WrittenHistory.Size plan, List<StoredPods> templates, Consumer<String> progress)
             throws IOException, InterruptedException {
         try (StoreServer store =
                 StoreServer.start(

@@ -8,6 +8,7 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.testbed.body.ReplicaSetPods;
+import io.leme.testbed.body.StoredPods;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +23,8 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/// Writes the history of a [HistoryPlan], one revision with its author for each change. So many
-/// writes are in flight that the store commits them in large batches.
+/// Writes a history, one revision with its author for each change. So many writes are in flight
+/// that the store commits them in large batches.
 ///
 /// Each pod has a *slot*. Those in the even slots live from the beginning to the end; the others
 /// are replaced at random. All other changes restart the container of a random pod.
@@ -37,8 +38,8 @@ final class HistoryWriter {
     private static final int LOGGED_PODS = 50;
 
     private final LemeClient store;
-    private final HistoryPlan plan;
-    private final List<PodTemplate> templates;
+    private final WrittenHistory.Size plan;
+    private final List<StoredPods> templates;
     private final SplittableRandom random = new SplittableRandom(1);
     private final Semaphore room = new Semaphore(IN_FLIGHT);
     private final Instant start = Instant.now();
@@ -50,7 +51,7 @@ final class HistoryWriter {
     private long nextPod;
     private long written;
 
-    HistoryWriter(LemeClient store, HistoryPlan plan, List<PodTemplate> templates) {
+    HistoryWriter(LemeClient store, WrittenHistory.Size plan, List<StoredPods> templates) {
         this.store = store;
         this.plan = plan;
         this.templates = templates;
@@ -145,17 +146,18 @@ final class HistoryWriter {
                 .limit(LOGGED_PODS)
                 .mapToObj(slot ->
                         new WrittenHistory.Pod(
-                                template(slot).namespace(), template(slot).name(pods[slot])))
+                                template(slot).namespace(),
+                                template(slot).owner().name(pods[slot])))
                 .toList();
     }
 
     private ByteSequence key(int slot) {
-        PodTemplate template = template(slot);
+        StoredPods template = template(slot);
         return ByteSequence.utf8(
-                "/registry/pods/" + template.namespace() + "/" + template.name(pods[slot]));
+                "/registry/pods/" + template.namespace() + "/" + template.owner().name(pods[slot]));
     }
 
-    private PodTemplate template(int slot) {
+    private StoredPods template(int slot) {
         return templates.get(slot / 2 % templates.size());
     }
 }

@@ -1,76 +1,59 @@
 package io.leme.bench.overload;
 
-import io.leme.testbed.http.HttpConnections;
+import io.leme.testbed.body.CustomKind;
+import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
 /// Custom resources with one large object each, whose updates fill the histories of events.
-final class CustomKinds {
-    private static final String DEFINITIONS =
-            "/apis/apiextensions.k8s.io/v1/customresourcedefinitions";
+record CustomKinds(OverloadedServer target, List<CustomKind> kinds, AtomicLong generation) {
+    private static final String SCHEMA =
+            "{\"type\":\"object\",\"x-kubernetes-preserve-unknown-fields\":true}";
     private static final int IN_FLIGHT = 2;
 
-    private final ApiUser user;
-    private final int kinds;
-    private final AtomicLong generation = new AtomicLong();
-
-    private CustomKinds(ApiUser user, int kinds) {
-        this.user = user;
-        this.kinds = kinds;
-    }
-
-    static CustomKinds create(ApiUser user, int kinds, int objectBytes)
+    static CustomKinds create(OverloadedServer target, int count, int objectBytes)
             throws IOException, InterruptedException {
-        for (int kind = 0; kind < kinds; kind++) {
-            user.call(OutgoingRequest.post(DEFINITIONS, definition(kind)));
+        ApiCaller user = target.heavy().caller();
+        List<CustomKind> kinds = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            kinds.add(new CustomKind("bench.example.com", "Kind" + i, false, SCHEMA));
+            user.call(kinds.getLast().define(), 201);
         }
-        for (int kind = 0; kind < kinds; kind++) {
-            user.repeatWhile(404, OutgoingRequest.get(path(kind)));
+        for (CustomKind kind : kinds) {
+            kind.awaitServed(user);
             String object =
                     """
-                    {"apiVersion":"bench.example.com/v1","kind":"Kind%d",\
-                    "metadata":{"name":"large"},"spec":{"filler":"%s"}}\
+                    {"apiVersion":"bench.example.com/v1","kind":"%s","metadata":{"name":"large"},\
+                    "spec":{"filler":"%s"}}\
                     """
-                            .formatted(kind, "x".repeat(objectBytes));
-            user.call(OutgoingRequest.post(path(kind), object));
+                            .formatted(kind.kind(), "x".repeat(objectBytes));
+            user.call(OutgoingRequest.post(kind.collection(), object), 201);
         }
-        return new CustomKinds(user, kinds);
+        return new CustomKinds(target, kinds, new AtomicLong());
     }
 
     /// Updates the objects in turn. A small patch costs the driver little, and the server stores
     /// the whole object all the same.
     void update(int timesEach, HttpProtocol protocol, Outcomes outcomes)
             throws IOException, InterruptedException {
-        try (HttpConnections connections = user.connect(protocol, Math.min(kinds, IN_FLIGHT))) {
-            RequestBatch.start(connections, kinds * timesEach, this::patch, outcomes).await();
+        try (ApiCaller caller = target.connect(protocol, Math.min(kinds.size(), IN_FLIGHT))) {
+            outcomes.send(caller, kinds.size() * timesEach, this::patch);
         }
     }
 
     void deleteObjects() throws IOException, InterruptedException {
-        for (int kind = 0; kind < kinds; kind++) {
-            user.call(OutgoingRequest.delete(path(kind) + "/large"));
+        for (CustomKind kind : kinds) {
+            target.heavy().caller().call(OutgoingRequest.delete(kind.collection() + "/large"), 200);
         }
     }
 
     private OutgoingRequest patch(int number) {
         return OutgoingRequest.mergePatch(
-                path(number % kinds) + "/large",
+                kinds.get(number % kinds.size()).collection() + "/large",
                 "{\"spec\":{\"generation\":" + generation.incrementAndGet() + "}}");
-    }
-
-    private static String path(int kind) {
-        return "/apis/bench.example.com/v1/kind" + kind + "s";
-    }
-
-    private static String definition(int kind) {
-        return """
-        {"metadata":{"name":"kind%1$ds.bench.example.com"},"spec":{"scope":"Cluster",\
-        "group":"bench.example.com","names":{"plural":"kind%1$ds","kind":"Kind%1$d"},\
-        "versions":[{"name":"v1","served":true,"storage":true,"schema":{"openAPIV3Schema":\
-        {"type":"object","x-kubernetes-preserve-unknown-fields":true}}}]}}\
-        """
-                .formatted(kind);
     }
 }

@@ -1,15 +1,16 @@
 package io.leme.bench.overload;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.testbed.body.RequestBodies;
-import io.leme.testbed.http.HttpConnections;
-import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.body.BenchNamespace;
+import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiWatch;
 import io.leme.testbed.http.OutgoingRequest;
-import io.leme.testbed.http.WatchLines;
+import io.leme.testbed.http.WatchQueue;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.EnumMap;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -24,59 +25,41 @@ final class OrdinaryWork implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofMillis(200).toNanos();
     private static final Duration EVENT_TIMEOUT = Duration.ofSeconds(30);
 
-    private final ApiUser user;
-    private final HttpConnections watchConnection;
-    private final WatchLines events = new WatchLines();
+    private final BenchNamespace user;
+    private final ApiCaller watcher;
+    private final WatchQueue events = new WatchQueue();
     private final CountDownLatch stop = new CountDownLatch(1);
-    private final Thread thread =
-            Thread.ofPlatform().name("ordinary-user").daemon().unstarted(this::work);
-    private final Map<Step, Histogram> nanos = new EnumMap<>(Step.class);
-    private int errors;
-    private String firstError = "";
+    private final Thread thread;
+    private final Map<String, Histogram> nanosOfSteps = new HashMap<>();
+    private final List<String> errors = new ArrayList<>();
 
-    private enum Step {
-        CREATE,
-        EVENT,
-        GET
-    }
-
-    private OrdinaryWork(ApiUser user) throws IOException, InterruptedException {
+    /// Starts the work.
+    OrdinaryWork(BenchNamespace user) throws IOException, InterruptedException {
         this.user = user;
-        this.watchConnection = user.connect(HttpProtocol.HTTP_2, 1);
-    }
-
-    static OrdinaryWork start(ApiUser user) throws IOException, InterruptedException {
-        String path =
-                user.namespace().configMaps() + "?fieldSelector=metadata.name!%3Dkube-root-ca.crt";
-        String version =
-                new ObjectMapper()
-                        .readTree(user.call(OutgoingRequest.get(path)))
-                        .at("/metadata/resourceVersion")
-                        .asText();
-        var work = new OrdinaryWork(user);
-        String watch = path + "&watch=true&timeoutSeconds=2592000&resourceVersion=" + version;
-        work.watchConnection.send(0, OutgoingRequest.get(watch), work.events);
-        work.thread.start();
-        return work;
+        long version = user.caller().version(user.path("configmaps"));
+        this.watcher = user.caller().endpoint().connect();
+        new ApiWatch(watcher, 0, OutgoingRequest.get(user.path("configmaps")), events)
+                .startAfter(version);
+        this.thread = Thread.ofPlatform().name("ordinary-user").daemon().start(this::work);
     }
 
     /// The latency of the slowest of create, event and get.
     long p99Millis() {
-        return nanos.values().stream()
+        return nanosOfSteps.values().stream()
                 .mapToLong(each -> each.getValueAtPercentile(99) / 1_000_000)
                 .max()
                 .orElse(0);
     }
 
     int errors() {
-        return errors;
+        return errors.size();
     }
 
     Optional<String> problem() {
-        return errors == 0
-                ? Optional.empty()
-                : Optional.of(
-                        "the ordinary user had %d errors, first: %s".formatted(errors, firstError));
+        return errors.stream()
+                .findFirst()
+                .map(first ->
+                        "the ordinary user had %d errors, first: %s".formatted(errors(), first));
     }
 
     private void work() {
@@ -87,10 +70,7 @@ final class OrdinaryWork implements AutoCloseable {
                 try {
                     cycle(start);
                 } catch (IOException e) {
-                    if (errors++ == 0) {
-                        firstError =
-                                e.getMessage() + (e.getCause() == null ? "" : ": " + e.getCause());
-                    }
+                    errors.add(String.valueOf(e.getMessage()));
                 }
             } while (!stop.await(start + INTERVAL_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
@@ -99,27 +79,25 @@ final class OrdinaryWork implements AutoCloseable {
     }
 
     private void cycle(long start) throws IOException, InterruptedException {
-        String configMaps = user.namespace().configMaps();
-        String name = RequestBodies.configMapName(start);
-        String path = configMaps + "/" + name;
-        user.call(
-                OutgoingRequest.of(
-                        HttpMethod.POST, configMaps, RequestBodies.configMap(start, start)));
-        measure(Step.CREATE, start);
+        String name = BenchNamespace.configMapName(start);
+        user.caller().call(user.writeConfigMap(HttpMethod.POST, start), 201);
+        measure("create", start);
         if (!events.await(
-                line -> line.contains("\"ADDED\"") && line.contains(name), EVENT_TIMEOUT)) {
+                event -> event.eventType().equals("ADDED") && event.name().equals(name),
+                EVENT_TIMEOUT)) {
             throw new IOException("no watch event");
         }
-        measure(Step.EVENT, start);
+        measure("event", start);
         long read = System.nanoTime();
-        user.call(OutgoingRequest.get(path));
-        measure(Step.GET, read);
-        user.call(OutgoingRequest.delete(path));
+        user.caller().call(OutgoingRequest.get(user.configMap(start)), 200);
+        measure("get", read);
+        user.caller().call(OutgoingRequest.delete(user.configMap(start)), 200);
     }
 
     /// Also counts the requests that were due meanwhile, because a stall would count only once.
-    private void measure(Step step, long start) {
-        nanos.computeIfAbsent(step, _ -> new Histogram(2))
+    private void measure(String step, long start) {
+        nanosOfSteps
+                .computeIfAbsent(step, _ -> new Histogram(2))
                 .recordValueWithExpectedInterval(System.nanoTime() - start, INTERVAL_NANOS);
     }
 
@@ -133,6 +111,6 @@ final class OrdinaryWork implements AutoCloseable {
             thread.interrupt();
             Thread.currentThread().interrupt();
         }
-        watchConnection.close();
+        watcher.close();
     }
 }

@@ -1,79 +1,229 @@
 package io.leme.bench.overload;
 
+import static io.leme.bench.overload.OverloadedServer.mebibytes;
+
+import io.leme.bench.overload.OverloadedServer.MemoryUse;
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.ProcessGroup;
+import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.Polling;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Queue;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/// Runs all scenarios of a plan against one server. A server that dies or stops answering is
-/// replaced, so that the remaining scenarios have results too. For one run.
-public final class OverloadRun {
-    private final OverloadPlan plan;
-    private final Consumer<String> progress;
-    private final List<List<String>> rows = new ArrayList<>(List.of(ScenarioRun.HEADING));
+/// Runs `leme bench overload`: the rounds of each scenario beside the ordinary user. A server that
+/// dies or stops answering is replaced, so that the remaining scenarios have results too.
+public final class OverloadRun implements BenchCommand {
+    private static final List<String> HEADING =
+            List.of(
+                    "scenario,alive,pods,responses,median s,longest s,user p99 ms,user errors"
+                            .concat(",heap MB,extra MB,RSS MB")
+                            .split(","));
+
+    /// More than the requests of controllers hold.
+    private static final long IDLE_REQUEST_BYTES = 512 * 1024;
+
+    private static final Duration RELEASED_WITHIN = Duration.ofSeconds(30);
+    private static final Duration DIES_WITHIN = Duration.ofSeconds(3);
+    private static final Pattern REQUEST_BYTES =
+            Pattern.compile("(?m)^leme_memory_used_bytes\\{part=\"requests\",?} (\\S+)");
+
+    private final CommandLine line;
+    private final ScenarioRounds.Amounts amounts;
+    private final boolean measuresHeap;
+    private final List<HttpProtocol> protocols;
+    private final List<List<String>> rows = new ArrayList<>(List.of(HEADING));
     private final List<String> notes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
-    public OverloadRun(OverloadPlan plan, Consumer<String> progress) {
-        this.plan = plan;
-        this.progress = progress;
+    public OverloadRun(CommandLine line) {
+        this(line, ScenarioRounds.Amounts.full(line.number("--pods"), line.number("--keys")), true);
     }
 
-    public RunReport run() throws IOException, InterruptedException {
-        Queue<OverloadScenario> remaining = new ArrayDeque<>(plan.scenarios());
+    /// @param measuresHeap whether to spend the time for full collections
+    OverloadRun(CommandLine line, ScenarioRounds.Amounts amounts, boolean measuresHeap) {
+        this.line = line;
+        this.amounts = amounts;
+        this.measuresHeap = measuresHeap;
+        this.protocols = line.list("--http", HttpProtocol::of);
+        requirePositive("--rounds", "--pods", "--keys");
+    }
+
+    @Override
+    public CommandLine line() {
+        return line;
+    }
+
+    public int run() throws IOException, InterruptedException {
+        var remaining = new ArrayDeque<>(OverloadScenario.parseAll(line.list("--scenarios")));
         while (!remaining.isEmpty()) {
-            try (var server = LocalApiServer.up(plan.directory(), plan.javaOptions());
-                    var heavy = ApiUser.create(server.endpoint());
-                    var ordinary = ApiUser.create(server.endpoint())) {
-                runOn(server, heavy, ordinary, remaining);
+            try (var closer = new Closer()) {
+                runOn(OverloadedServer.start(this, closer), remaining);
             }
         }
-        return new RunReport(rows, notes, problems);
+        String load =
+                "%d rounds with HTTP %s; %d keys"
+                        .formatted(
+                                line.number("--rounds"),
+                                String.join(", ", line.list("--http")),
+                                amounts.keys());
+        return OverloadedServer.publish(this, "overload.txt", load, rows, notes, problems);
     }
 
-    private void runOn(
-            LocalApiServer server,
-            ApiUser heavy,
-            ApiUser ordinary,
-            Queue<OverloadScenario> remaining)
-            throws IOException, InterruptedException {
-        var rounds = new ScenarioRounds(server, heavy, plan.amounts());
+    private void runOn(OverloadedServer target, Deque<OverloadScenario> remaining)
+            throws InterruptedException {
+        var rounds = new ScenarioRounds(target, amounts);
+        boolean listsAllPods = remaining.getLast().listsAllPods();
         while (!remaining.isEmpty()) {
-            var run = new ScenarioRun(plan, remaining.remove(), server, ordinary, rounds);
-            boolean fit = run.run();
-            rows.add(run.row());
-            problems.addAll(run.problems());
-            progress.accept(
-                    String.format(
-                            Locale.ROOT,
-                            "%s (CPU so far: server %.0f s, driver %.0f s)",
-                            String.join("  ", run.row()),
-                            server.cpuSeconds(),
-                            ProcessGroup.DRIVER.cpuSeconds()));
-            run.problems().forEach(progress);
-            if (!fit) {
+            if (!new ScenarioRun(remaining.remove(), target, rounds).run()) {
                 return;
             }
         }
-        if (plan.scenarios().getLast().listsAllPods() && rounds.pods() < plan.amounts().pods()) {
+        if (listsAllPods && rounds.pods() < amounts.pods()) {
             notes.add(
                     "%d of %d pods fit; the server refused more with 429"
-                            .formatted(rounds.pods(), plan.amounts().pods()));
+                            .formatted(rounds.pods(), amounts.pods()));
         }
-        if (plan.idle().isPositive()) {
-            Thread.sleep(plan.idle());
-            MemoryUse idle = MemoryUse.of(server);
+        Duration idle = line.seconds("--idle");
+        if (idle.isPositive()) {
+            Thread.sleep(idle);
+            MemoryUse left = target.memory();
             notes.add(
                     "after %d s without load: heap %s MB, RSS %s MB"
                             .formatted(
-                                    plan.idle().toSeconds(),
-                                    MemoryUse.mebibytes(idle.heapBytes()),
-                                    MemoryUse.mebibytes(idle.residentBytes())));
+                                    idle.toSeconds(),
+                                    mebibytes(left.heapBytes()),
+                                    mebibytes(left.residentBytes())));
+        }
+    }
+
+    /// One scenario, and its figures.
+    private final class ScenarioRun {
+        private final OverloadScenario scenario;
+        private final OverloadedServer target;
+        private final ScenarioRounds rounds;
+        private final Outcomes outcomes = new Outcomes();
+        private Optional<OrdinaryWork> work = Optional.empty();
+        private MemoryUse before = MemoryUse.UNKNOWN;
+        private MemoryUse after = MemoryUse.UNKNOWN;
+        private long extraHeapBytes = -1;
+
+        ScenarioRun(OverloadScenario scenario, OverloadedServer target, ScenarioRounds rounds) {
+            this.scenario = scenario;
+            this.target = target;
+            this.rounds = rounds;
+        }
+
+        /// Returns whether the server is fit for another scenario.
+        boolean run() throws InterruptedException {
+            LocalApiServer server = target.server();
+            List<String> found = new ArrayList<>();
+            try {
+                measure(rounds.prepare(scenario));
+            } catch (IOException | IllegalStateException | ExecutionException e) {
+                server.process().awaitExit(DIES_WITHIN);
+                found.add(server.explain(e.getMessage()));
+            }
+            if (!server.process().isAlive()) {
+                found.add("the process died");
+            }
+            boolean fit = found.isEmpty();
+            work.flatMap(OrdinaryWork::problem).ifPresent(found::add);
+            found.addAll(outcomes.otherThan(scenario.expected()));
+            if (!scenario.madeProgress(outcomes)) {
+                found.add("no request succeeded");
+            }
+            rows.add(row());
+            System.err.println(
+                    String.format(
+                            Locale.ROOT,
+                            "%s (CPU so far: server %.0f s, driver %.0f s)",
+                            String.join("  ", rows.getLast()),
+                            server.cpuSeconds(),
+                            ProcessGroup.DRIVER.cpuSeconds()));
+            for (String problem : found) {
+                problems.add(scenario.label() + ": " + problem);
+                System.err.println(problems.getLast());
+            }
+            return fit;
+        }
+
+        private void measure(ScenarioRounds.Round round)
+                throws IOException, InterruptedException, ExecutionException {
+            before = measuresHeap ? target.memory() : before;
+            try (var started = new OrdinaryWork(target.ordinary())) {
+                work = Optional.of(started);
+                for (int number = 0; number < line.number("--rounds"); number++) {
+                    round.run(protocols.get(number % protocols.size()), outcomes);
+                }
+            }
+            if (measuresHeap && scenario.listsAllPods()) {
+                measureExtraHeap(round);
+            }
+            if (!Polling.until(RELEASED_WITHIN, () -> requestBytes() <= IDLE_REQUEST_BYTES)) {
+                throw new IOException(
+                        "requests hold " + requestBytes() + " bytes after their clients left");
+            }
+            after = measuresHeap ? target.memory() : after;
+        }
+
+        /// Collects during a round of its own, because the pause would count against the other
+        /// figures. There is no figure if the round ends first.
+        private void measureExtraHeap(ScenarioRounds.Round round)
+                throws InterruptedException, ExecutionException {
+            try (var sender = Executors.newVirtualThreadPerTaskExecutor()) {
+                Future<Boolean> lists =
+                        sender.submit(() -> {
+                            round.run(protocols.getFirst(), new Outcomes());
+                            return true;
+                        });
+                long heapBytes = target.memory().heapBytes();
+                if (!lists.cancel(true)) {
+                    var _ = lists.get();
+                } else if (heapBytes >= 0) {
+                    extraHeapBytes = Math.max(0, heapBytes - before.heapBytes());
+                }
+            }
+        }
+
+        /// The bytes that requests hold of the gateway's budget.
+        private long requestBytes() throws IOException, InterruptedException {
+            var metrics = OutgoingRequest.get("/metrics").accepting("text/plain");
+            Matcher found =
+                    REQUEST_BYTES.matcher(target.ordinary().caller().call(metrics, 200).text());
+            if (!found.find()) {
+                throw new IOException("the server does not report the memory of requests");
+            }
+            return (long) Double.parseDouble(found.group(1));
+        }
+
+        private List<String> row() {
+            return List.of(
+                    scenario.label(),
+                    target.server().process().isAlive() ? "yes" : "no",
+                    Integer.toString(rounds.pods()),
+                    outcomes.toString(),
+                    String.format(Locale.ROOT, "%.2f", outcomes.seconds(50)),
+                    String.format(Locale.ROOT, "%.2f", outcomes.seconds(100)),
+                    work.map(each -> Long.toString(each.p99Millis())).orElse("-"),
+                    work.map(each -> Integer.toString(each.errors())).orElse("-"),
+                    mebibytes(before.heapBytes()) + " > " + mebibytes(after.heapBytes()),
+                    mebibytes(extraHeapBytes),
+                    mebibytes(before.residentBytes()) + " > " + mebibytes(after.residentBytes()));
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /// The loads of `leme bench overload`, in the order in which they run. Those with pods come last,
 /// because the pods stay.
-public enum OverloadScenario {
+enum OverloadScenario {
     HUGE_POD("201", "413", "422", "429"),
     BAD_LABELS("413", "422", "429"),
     MERGE_PATCH("200", "413"),
@@ -39,7 +39,7 @@ public enum OverloadScenario {
     }
 
     /// @param names of scenarios, or `all`, which leaves out YAML because it is slow
-    public static List<OverloadScenario> parseAll(List<String> names) {
+    static List<OverloadScenario> parseAll(List<String> names) {
         List<String> known = Arrays.stream(values()).map(OverloadScenario::label).toList();
         for (String name : names) {
             if (!name.equals("all") && !known.contains(name)) {

@@ -1,72 +1,50 @@
 package io.leme.bench.overload;
 
-import io.leme.testbed.cluster.LocalApiServer;
+import static io.leme.bench.overload.OverloadedServer.mebibytes;
+
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.report.LineChart;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
-/// Updates large objects of many kinds beside the ordinary user, and samples the server's memory.
-/// For one run.
-public final class SoakRun {
+/// Runs `leme bench soak`: updates large objects of many kinds beside the ordinary user, and
+/// samples the server's memory.
+public record SoakRun(CommandLine line) implements BenchCommand {
     private static final int SAMPLES = 30;
     private static final int UPDATES_PER_BATCH = 10;
     private static final int FEWEST_SAMPLES_TO_JUDGE = 9;
     private static final double TOLERATED_GROWTH = 1.1;
 
-    private final SoakPlan plan;
-    private final Consumer<String> progress;
-    private final List<MemorySample> samples = new ArrayList<>();
-    private final Outcomes outcomes = new Outcomes();
-
-    /// @param updates of each kind
-    /// @param duration after which the run ends, even if updates remain
-    public record SoakPlan(
-            int kinds,
-            int updates,
-            int objectBytes,
-            Duration duration,
-            List<String> javaOptions,
-            Path directory) {
-        public SoakPlan {
-            if (kinds < 1 || updates < 1 || objectBytes < 1 || !duration.isPositive()) {
-                throw new IllegalArgumentException(
-                        "kinds, updates, bytes and duration must be positive");
-            }
-        }
-    }
-
-    private record MemorySample(Duration time, int updates, MemoryUse memory) {
+    private record MemorySample(long millis, int updates, long heapBytes, long residentBytes) {
         List<String> row() {
             return List.of(
-                    Long.toString(time.toSeconds()),
-                    Integer.toString(updates),
-                    MemoryUse.mebibytes(memory.heapBytes()),
-                    MemoryUse.mebibytes(memory.residentBytes()));
+                    "" + millis / 1000,
+                    "" + updates,
+                    mebibytes(heapBytes),
+                    mebibytes(residentBytes));
         }
     }
 
-    public SoakRun(SoakPlan plan, Consumer<String> progress) {
-        this.plan = plan;
-        this.progress = progress;
-    }
-
-    public RunReport run() throws IOException, InterruptedException {
+    public int run() throws IOException, InterruptedException {
+        requirePositive("--kinds", "--updates", "--object-bytes", "--duration");
+        List<MemorySample> samples = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        try (var server = LocalApiServer.up(plan.directory(), plan.javaOptions());
-                var heavy = ApiUser.create(server.endpoint());
-                var ordinary = ApiUser.create(server.endpoint())) {
-            var kinds = CustomKinds.create(heavy, plan.kinds(), plan.objectBytes());
-            OrdinaryWork work = OrdinaryWork.start(ordinary);
+        try (var closer = new Closer()) {
+            var target = OverloadedServer.start(this, closer);
+            var kinds =
+                    CustomKinds.create(
+                            target, line.number("--kinds"), line.number("--object-bytes"));
+            var outcomes = new Outcomes();
+            var work = new OrdinaryWork(target.ordinary());
             try (work) {
-                update(server, kinds);
+                update(kinds, outcomes, samples);
             } catch (IOException e) {
-                problems.add(server.explain(e.getMessage()));
+                problems.add(target.server().explain(e.getMessage()));
             }
             work.problem().ifPresent(problems::add);
             notes.add(
@@ -75,22 +53,24 @@ public final class SoakRun {
         }
         if (samples.size() < FEWEST_SAMPLES_TO_JUDGE) {
             notes.add("too few samples to judge growth");
-        } else if (grows(samples.stream().map(each -> each.memory().heapBytes()).toList())) {
+        } else if (grows(samples.stream().map(MemorySample::heapBytes).toList())) {
             problems.add("the heap still grew in the last third of the run");
         }
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("seconds", "updates", "heap MB", "RSS MB"));
         samples.forEach(sample -> rows.add(sample.row()));
-        return new RunReport(rows, notes, problems);
-    }
-
-    /// The heap of the samples so far, as an SVG image.
-    public String plot() {
-        return LineChart.file(
-                "Heap after a full collection in MB, by minute",
-                samples,
-                sample -> sample.time().toMillis() / 60e3,
-                sample -> sample.memory().heapBytes() / (double) (1 << 20));
+        String load =
+                "%d kinds with objects of %d bytes"
+                        .formatted(line.number("--kinds"), line.number("--object-bytes"));
+        int status = OverloadedServer.publish(this, "soak.txt", load, rows, notes, problems);
+        write(
+                "soak.svg",
+                LineChart.file(
+                        "Heap after a full collection in MB, by minute",
+                        samples,
+                        sample -> sample.millis / 60e3,
+                        sample -> sample.heapBytes / (double) (1 << 20)));
+        return status;
     }
 
     /// Compares the last third with the middle one, because histories fill in the first.
@@ -104,37 +84,33 @@ public final class SoakRun {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    private void update(LocalApiServer server, CustomKinds kinds)
+    private void update(CustomKinds kinds, Outcomes outcomes, List<MemorySample> samples)
             throws IOException, InterruptedException {
+        int wanted = line.number("--updates");
         long start = System.nanoTime();
-        sample(server, start);
-        int updates = 0;
-        double done = 0;
-        while (done < 1) {
-            int batch = Math.min(UPDATES_PER_BATCH, plan.updates() - updates);
-            kinds.update(batch, HttpProtocol.HTTP_2, outcomes);
-            outcomes.require("200");
-            updates += batch;
-            done =
-                    Math.max(
-                            updates / (double) plan.updates(),
-                            (System.nanoTime() - start) / (double) plan.duration().toNanos());
+        for (int updates = 0; ; updates += UPDATES_PER_BATCH) {
+            long millis = (System.nanoTime() - start) / 1_000_000;
+            double done = Math.max(updates / (double) wanted, millis / 1e3 / seconds("--duration"));
             if (done * SAMPLES >= samples.size()) {
-                sample(server, start);
+                var memory = kinds.target().memory();
+                if (memory.heapBytes() < 0) {
+                    throw new IOException(
+                            "the JDK's jcmd is missing, or could not measure the heap");
+                }
+                samples.add(
+                        new MemorySample(
+                                millis,
+                                outcomes.count("200"),
+                                memory.heapBytes(),
+                                memory.residentBytes()));
+                System.err.println(String.join("  ", samples.getLast().row()));
             }
+            if (done >= 1) {
+                return;
+            }
+            kinds.update(
+                    Math.min(UPDATES_PER_BATCH, wanted - updates), HttpProtocol.HTTP_2, outcomes);
+            outcomes.require("200");
         }
-    }
-
-    private void sample(LocalApiServer server, long start) throws IOException {
-        var sample =
-                new MemorySample(
-                        Duration.ofNanos(System.nanoTime() - start),
-                        outcomes.count("200"),
-                        MemoryUse.of(server));
-        if (sample.memory().heapBytes() < 0) {
-            throw new IOException("the JDK's jcmd is missing, or could not measure the heap");
-        }
-        samples.add(sample);
-        progress.accept(String.join("  ", sample.row()));
     }
 }

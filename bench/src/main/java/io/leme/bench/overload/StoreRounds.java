@@ -35,7 +35,7 @@ record StoreRounds(LocalApiServer server) {
     private static final int PUT_BYTES = 1_000_000;
     private static final int MANY_CONNECTIONS = 10;
 
-    LoadRound jsonRange(int keys) throws IOException, InterruptedException {
+    ScenarioRounds.Round jsonRange(int keys) throws IOException, InterruptedException {
         try (Connections connections = Connections.open(store(), 1)) {
             var load =
                     GrpcLoad.of(
@@ -53,14 +53,14 @@ record StoreRounds(LocalApiServer server) {
         ApiEndpoint admin = server.endpoint();
         var json = new ApiEndpoint("store", url(), admin.trust(), admin.client(), Map.of());
         return (_, outcomes) -> {
-            try (var connections = ApiUser.connect(json, HttpProtocol.HTTP_1_1, 1)) {
-                RequestBatch.start(connections, 1, _ -> range, outcomes).await();
+            try (var caller = json.connect(HttpProtocol.HTTP_1_1, 1, 1)) {
+                outcomes.send(caller, 1, _ -> range);
             }
         };
     }
 
     /// gRPC has no HTTP/1.1, so those rounds differ by using many connections.
-    LoadRound largePuts(int puts) {
+    ScenarioRounds.Round largePuts(int puts) {
         PutRequest put = put("/large", PUT_BYTES);
         return (protocol, outcomes) -> {
             int count = protocol == HttpProtocol.HTTP_2 ? 1 : MANY_CONNECTIONS;
@@ -73,7 +73,7 @@ record StoreRounds(LocalApiServer server) {
                                 (slot, number, done) ->
                                         load.start(slot % count, number, counted(outcomes, done)));
                 run.start();
-                RequestBatch.await(run);
+                Outcomes.await(run);
             }
         };
     }

@@ -1,7 +1,5 @@
 package io.leme.bench.scale;
 
-import java.time.Duration;
-
 /// The verb and resource of a call, by which Kubernetes states its objectives for latency.
 enum ClusterCall {
     UPDATE_LEASE("update leases"),
@@ -21,9 +19,6 @@ enum ClusterCall {
     CREATE_NODE("create nodes"),
     CREATE_LEASE("create leases");
 
-    private static final Duration SINGLE_OBJECTIVE = Duration.ofSeconds(1);
-    private static final Duration LIST_OBJECTIVE = Duration.ofSeconds(30);
-
     private final String label;
 
     ClusterCall(String label) {
@@ -35,11 +30,7 @@ enum ClusterCall {
     }
 
     /// The limit of the 99th percentile.
-    Duration objective() {
-        return switch (this) {
-            case LIST_PODS_OF_NODE, LIST_PODS_OF_NAMESPACE, LIST_NODES, LIST_ALL_PODS ->
-                    LIST_OBJECTIVE;
-            default -> SINGLE_OBJECTIVE;
-        };
+    int objectiveSeconds() {
+        return label.startsWith("list") ? 30 : 1;
     }
 }

@@ -4,7 +4,6 @@ import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.report.Spread;
 import io.leme.testbed.report.TextTable;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -12,22 +11,18 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.HdrHistogram.Histogram;
 
-/// The figures of one step or of the final check, in the order in which they were found.
-public final class Findings {
-
+/// The figures of one step or of a final check, in the order in which they were found.
+///
+/// @param figures by their labels, as they are printed
+record Findings(Map<String, String> figures, List<String> problems) {
     private static final double MEBIBYTE = 1 << 20;
 
-    private final Map<String, String> figures = new LinkedHashMap<>();
-    private final List<String> problems = new ArrayList<>();
-
-    /// By their labels, as they are printed.
-    public Map<String, String> figures() {
-        return Collections.unmodifiableMap(figures);
+    Findings() {
+        this(new LinkedHashMap<>(), new ArrayList<>());
     }
 
-    /// Empty if all held.
-    public List<String> problems() {
-        return Collections.unmodifiableList(problems);
+    boolean passed() {
+        return problems.isEmpty();
     }
 
     void count(String label, long count) {
@@ -41,29 +36,11 @@ public final class Findings {
     /// The 99th percentile, and the number of values.
     void latency(String what, Histogram micros) {
         if (micros.getTotalCount() > 0) {
+            String p99 = Spread.format(micros.getValueAtPercentile(99) / 1e3);
             figures.put(
                     what + ", p99 ms (of)",
-                    String.format(
-                            Locale.ROOT,
-                            "%s (%,d)",
-                            Spread.format(micros.getValueAtPercentile(99) / 1e3),
-                            micros.getTotalCount()));
+                    String.format(Locale.ROOT, "%s (%,d)", p99, micros.getTotalCount()));
         }
-    }
-
-    void add(Observations seen) {
-        for (ClusterCall kind : ClusterCall.values()) {
-            seen.latencyMicros(kind).ifPresent(micros -> latency(kind.label(), micros));
-        }
-        latency("write to watch event", seen.eventDelayMicros());
-        count("repeated after 429", seen.refusals());
-        if (seen.earlyWatches() > 0) {
-            count("new watches repeated after 403", seen.earlyWatches());
-        }
-        count("errors", seen.errors());
-        count("ended watches", seen.endedWatches());
-        count("missed events", seen.owedEvents());
-        problems.addAll(seen.problems());
     }
 
     /// The resident memory of processes, now and at its peak, unless they are unknown or gone.
@@ -74,10 +51,6 @@ public final class Findings {
             count(whose + " resident, MB", Math.round(resident / MEBIBYTE));
             count(whose + " resident at peak, MB", Math.round(peak / MEBIBYTE));
         }
-    }
-
-    void problem(String text) {
-        problems.add(text);
     }
 
     /// A table with a column for each of the findings, and their problems.

@@ -1,21 +1,28 @@
 package io.leme.bench.scale;
 
+import io.leme.testbed.http.ApiWatch;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.load.Polling;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 
-/// Records latencies, errors and missed watch events during one step.
-final class Observations {
+/// Records the latencies, errors and missed watch events of all clients.
+///
+/// Threads: any.
+final class Observations implements ApiWatch.Listener {
     private static final int SIGNIFICANT_DIGITS = 3;
     private static final int MAX_ERROR_SUBJECTS = 20;
+
+    /// After which events that are still owed count as missed.
+    private static final Duration LONGEST_SILENCE = Duration.ofSeconds(10);
 
     private final Map<ClusterCall, Histogram> latencyMicros = new EnumMap<>(ClusterCall.class);
     private final Histogram eventDelayMicros = new Histogram(SIGNIFICANT_DIGITS);
@@ -35,16 +42,21 @@ final class Observations {
     private long endedWatches;
 
     /// @param watch compared by identity
-    private record WatchedEvent(Object watch, String event) {}
+    private record WatchedEvent(ApiWatch watch, String event) {
+        /// Only a modification is told by its version, because no response has that of the others.
+        WatchedEvent(ApiWatch watch, String type, String name, String version) {
+            this(watch, type + " " + name + (type.equals("MODIFIED") ? " " + version : ""));
+        }
+    }
 
     private record ErrorCount(String first, long count) {}
 
     /// Latencies count for calls that are due from this time on. All else always counts.
-    void measureFrom(long nanos) {
+    synchronized void measureFrom(long nanos) {
         measuredFromNanos = OptionalLong.of(nanos);
     }
 
-    void answered(ClusterCall kind, long dueNanos, long nowNanos) {
+    synchronized void answered(ClusterCall kind, long dueNanos, long nowNanos) {
         record(
                 latencyMicros.computeIfAbsent(kind, _ -> new Histogram(SIGNIFICANT_DIGITS)),
                 dueNanos,
@@ -57,34 +69,37 @@ final class Observations {
         }
     }
 
-    void failed(CallFailure failure) {
+    /// @param problem `WHAT: HOW: DETAIL`; problems that differ only in the detail count together
+    @Override
+    public synchronized void failed(String problem) {
         errors++;
-        if (errorsBySubject.size() < MAX_ERROR_SUBJECTS
-                || errorsBySubject.containsKey(failure.subject())) {
+        String subject = Stream.of(problem.split(": ")).limit(2).collect(Collectors.joining());
+        if (errorsBySubject.size() < MAX_ERROR_SUBJECTS || errorsBySubject.containsKey(subject)) {
             errorsBySubject.merge(
-                    failure.subject(),
-                    new ErrorCount(String.valueOf(failure.getMessage()), 1),
-                    (before, _) -> new ErrorCount(before.first(), before.count() + 1));
+                    subject,
+                    new ErrorCount(problem, 1),
+                    (before, _) -> new ErrorCount(before.first, before.count + 1));
         }
     }
 
-    /// The server has answered 429, and the request is sent again.
-    void refused() {
-        refusals++;
+    @Override
+    public synchronized void refused(int status) {
+        if (status == 429) {
+            refusals++;
+        } else {
+            earlyWatches++;
+        }
     }
 
-    /// A new watch has got 403, and is opened again.
-    void forbiddenAtFirst() {
-        earlyWatches++;
-    }
-
-    void watchEnded() {
+    @Override
+    public synchronized void ended() {
         endedWatches++;
     }
 
-    /// A write has been acknowledged, so the watch has to get this event.
-    void expect(Object watch, String event, long writeNanos) {
-        var key = new WatchedEvent(watch, event);
+    /// A write has been acknowledged, so the watch has to get its event.
+    synchronized void expect(
+            ApiWatch watch, String type, String name, String version, long writeNanos) {
+        var key = new WatchedEvent(watch, type, name, version);
         Long arrival = early.remove(key);
         if (arrival == null) {
             owed.put(key, writeNanos);
@@ -93,71 +108,62 @@ final class Observations {
         }
     }
 
-    void received(Object watch, String event, long nowNanos) {
-        var key = new WatchedEvent(watch, event);
+    @Override
+    public synchronized void changed(ApiWatch watch, ObjectHead event) {
+        var key = new WatchedEvent(watch, event.eventType(), event.name(), event.version());
         Long write = owed.remove(key);
         if (write == null) {
-            early.put(key, nowNanos);
+            early.put(key, System.nanoTime());
         } else {
-            record(eventDelayMicros, write, nowNanos);
+            record(eventDelayMicros, write, System.nanoTime());
         }
     }
 
-    /// Of the calls that were measured; empty if there was none of this kind.
-    Optional<Histogram> latencyMicros(ClusterCall kind) {
-        return Optional.ofNullable(latencyMicros.get(kind))
-                .filter(each -> each.getTotalCount() > 0);
+    /// Waits for the events of all acknowledged writes, for as long as some still arrive.
+    void awaitEvents() throws InterruptedException {
+        for (int left = owedEvents(); left > 0; left = owedEvents()) {
+            int before = left;
+            if (!Polling.until(LONGEST_SILENCE, () -> owedEvents() < before)) {
+                return;
+            }
+        }
     }
 
-    /// From the start of a write until its event arrives.
-    Histogram eventDelayMicros() {
-        return eventDelayMicros;
-    }
-
-    long errors() {
-        return errors;
-    }
-
-    long refusals() {
-        return refusals;
-    }
-
-    long earlyWatches() {
-        return earlyWatches;
-    }
-
-    long endedWatches() {
-        return endedWatches;
-    }
-
-    int owedEvents() {
+    private synchronized int owedEvents() {
         return owed.size();
     }
 
-    /// The reasons for which the step fails. Clients recover from refusals and from ended watches,
-    /// so these count only by the delay that they cause.
-    List<String> problems() {
-        List<String> problems = new ArrayList<>();
+    /// Adds all observations so far to the findings, and forgets them. Clients recover from
+    /// refusals and from ended watches, so these are problems only by the delay that they cause.
+    synchronized void moveTo(Findings found) {
+        List<String> problems = found.problems();
         latencyMicros.forEach((kind, micros) -> {
-            Duration p99 = Duration.of(micros.getValueAtPercentile(99), ChronoUnit.MICROS);
-            if (p99.compareTo(kind.objective()) >= 0) {
+            found.latency(kind.label(), micros);
+            long p99 = micros.getValueAtPercentile(99) / 1000;
+            if (p99 >= kind.objectiveSeconds() * 1000L) {
                 problems.add(
                         "%s: p99 of %d ms, not under %d s"
-                                .formatted(
-                                        kind.label(),
-                                        p99.toMillis(),
-                                        kind.objective().toSeconds()));
+                                .formatted(kind.label(), p99, kind.objectiveSeconds()));
             }
         });
-        errorsBySubject
-                .values()
-                .forEach(each -> problems.add("%d x %s".formatted(each.count(), each.first())));
-        owed.keySet().stream()
-                .findAny()
-                .ifPresent(any ->
-                        problems.add(
-                                "%d missed events, such as %s at %s"
-                                        .formatted(owed.size(), any.event(), any.watch())));
-        return problems;
+        found.latency("write to watch event", eventDelayMicros);
+        found.count("repeated after 429", refusals);
+        if (earlyWatches > 0) {
+            found.count("new watches repeated after 403", earlyWatches);
+        }
+        found.count("errors", errors);
+        found.count("ended watches", endedWatches);
+        found.count("missed events", owed.size());
+        errorsBySubject.values().forEach(each -> problems.add(each.count + " x " + each.first));
+        if (!owed.isEmpty()) {
+            WatchedEvent any = owed.keySet().iterator().next();
+            problems.add(
+                    "%d missed events, such as %s at %s"
+                            .formatted(owed.size(), any.event, any.watch));
+        }
+        List.of(latencyMicros, errorsBySubject, owed, early).forEach(Map::clear);
+        eventDelayMicros.reset();
+        measuredFromNanos = OptionalLong.empty();
+        errors = refusals = earlyWatches = endedWatches = 0;
     }
 }

@@ -1,62 +1,110 @@
 package io.leme.bench.scale;
 
-import static io.leme.testbed.http.HttpProtocol.HTTP_2;
-
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
+import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ExternalApiServer;
 import io.leme.testbed.cluster.LocalApiServer;
-import io.leme.testbed.http.HttpConnections;
-import io.leme.testbed.http.HttpConnector;
+import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.http.OutgoingRequest;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/// Grows a cluster until it has its size or a step fails. Then it checks the pods, and on a server
-/// of its own checks them again after a restart.
-public final class ScaleRun {
+/// Runs `leme bench cluster`: grows a cluster until it has its size or a step fails. Then it checks
+/// the pods, and on a server of its own checks them again after a restart.
+public final class ScaleRun implements BenchCommand {
+    /// The streams that kube-apiserver allows on a connection, less some for calls.
+    private static final int MAX_WATCHES_OF_A_NODE = 90;
 
+    /// Names of pods have room for 14 million, and the turnover needs new ones.
+    private static final int MAX_PODS = 5_000_000;
+
+    private static final int MAX_NODES = 500_000;
     private static final Duration READY_WITHIN = Duration.ofMinutes(5);
 
-    private final ScalePlan plan;
-    private final ApiServer server;
-    private final Consumer<String> progress;
+    private final CommandLine line;
+    private final long startNanos = System.nanoTime();
     private final List<Findings> steps = new ArrayList<>();
     private final Map<String, Findings> checks = new LinkedHashMap<>();
     private int podBytes;
     private boolean finished;
 
-    public ScaleRun(ScalePlan plan, ApiServer server, Consumer<String> progress) {
-        this.plan = plan;
-        this.server = server;
-        this.progress = progress;
+    public ScaleRun(CommandLine line) {
+        this.line = line;
+        int nodes = line.number("--nodes", 1, MAX_NODES);
+        int podsPerNode = line.number("--pods-per-node", 1, MAX_PODS / nodes);
+        line.number("--steps", 1, nodes);
+        line.number("--pod-bytes", ReplicaSetPods.MIN_BYTES, Integer.MAX_VALUE);
+        requirePositive(
+                "--deployments",
+                "--duration",
+                "--lease-interval",
+                "--node-status-interval",
+                "--list-interval");
+        requireNotNegative("--turnover", "--node-lists", "--ramp");
+        int mounted = Math.min(podsPerNode, line.number("--deployments"));
+        if (2 + 2 * Math.ceilDiv(mounted * line.number("--watched-percent", 0, 100), 100)
+                > MAX_WATCHES_OF_A_NODE) {
+            line.problem(
+                    "--pods-per-node and --watched-percent make more than %d watches on the connection of a node"
+                            .formatted(MAX_WATCHES_OF_A_NODE));
+        }
+        line.need("--kubeconfig", "--server-pid");
     }
 
-    /// The results so far, also of a run that was interrupted.
-    public ScaleReport report() {
-        return new ScaleReport(podBytes, List.copyOf(steps), new LinkedHashMap<>(checks), finished);
+    @Override
+    public CommandLine line() {
+        return line;
+    }
+
+    public int run() throws IOException, InterruptedException {
+        Files.createDirectories(outputDirectory());
+        try (ApiServer server =
+                line.isGiven("--kubeconfig")
+                        ? ExternalApiServer.running(
+                                ApiEndpoint.read(Path.of(line.text("--kubeconfig"))),
+                                line.list("--server-pid", Long::valueOf))
+                        : LocalApiServer.up(tempDirectory(), javaOptions())) {
+            String conditions = conditions(server);
+            try {
+                growAndCheck(server);
+                finished = true;
+            } finally {
+                if (!steps.isEmpty()) {
+                    String text = conditions + System.lineSeparator() + text();
+                    System.out.print(text);
+                    write("cluster.txt", text);
+                }
+            }
+        }
+        return Stream.concat(steps.stream(), checks.values().stream()).allMatch(Findings::passed)
+                ? 0
+                : 1;
     }
 
     /// @throws IOException if the cluster is in use, or the owners of the pods can't be created
-    public void run() throws IOException, InterruptedException {
-        PodSlots slots = prepare();
-        growAndCheck(slots);
-        finished = true;
-    }
-
-    private void growAndCheck(PodSlots slots) throws IOException, InterruptedException {
-        try (var loop = new ClientLoop(server.endpoint(), progress)) {
-            int nodes = grow(loop, slots);
+    void growAndCheck(ApiServer server) throws IOException, InterruptedException {
+        PodSlots slots;
+        try (var admin = ClusterClient.administrator(server, this::progress)) {
+            slots = prepare(admin.caller());
             // Without all pods of the last step, it is not known which exist.
-            if (slots.nodes() < nodes || reportDeath(steps.getLast())) {
+            if (!grow(new GrowingCluster(line, server, admin, slots), slots)
+                    || hasDied(server, steps.getLast())) {
                 return;
             }
             Findings quiet = begin("without load");
-            audit(loop, quiet, new PodAudit(loop, slots, progress, quiet)::checkAll);
-            if (reportDeath(quiet)) {
+            admin.observe(quiet, server, new PodAudit(admin, slots, quiet)::checkAll);
+            if (hasDied(server, quiet)) {
                 return;
             }
         }
@@ -65,47 +113,43 @@ public final class ScaleRun {
         }
     }
 
-    private PodSlots prepare() throws IOException, InterruptedException {
-        try (HttpConnections admin = new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
-            for (String path : List.of(KubeletClient.NODES, ControlPlaneClients.PODS)) {
-                if (!admin.call(OutgoingRequest.get(path + "?limit=1"))
-                        .json(200)
-                        .path("items")
-                        .isEmpty()) {
-                    throw new IOException(
-                            "the server of --kubeconfig must have no nodes and no pods,"
-                                    + " because the run fills it and deletes nothing, but "
-                                    + path
-                                    + " is not empty");
-                }
+    private PodSlots prepare(ApiCaller admin) throws IOException, InterruptedException {
+        for (String path : List.of(KubeletClient.NODES, PodSlots.PODS)) {
+            if (!admin.call(OutgoingRequest.get(path + "?limit=1"), 200)
+                    .json()
+                    .path("items")
+                    .isEmpty()) {
+                throw new IOException(
+                        "the server of --kubeconfig must have no nodes and no pods,"
+                                + " because the run fills it and deletes nothing, but "
+                                + path
+                                + " is not empty");
             }
-            progress.accept(
-                    "creating the objects of %d Deployments".formatted(plan.shape().deployments()));
-            List<ClusterDeployment> deployments = ClusterDeployment.createAll(admin, plan.shape());
-            podBytes = deployments.getFirst().podBytes(admin);
-            return new PodSlots(deployments, plan.shape());
         }
+        progress("creating the objects of %d Deployments".formatted(line.number("--deployments")));
+        var slots = new PodSlots(admin, line);
+        podBytes = PodSlots.podBytes(slots.deployment(0));
+        return slots;
     }
 
-    /// Returns the nodes of the last step that was tried.
-    private int grow(ClientLoop loop, PodSlots slots) throws InterruptedException {
-        var cluster = new GrowingCluster(loop, plan, server, slots, progress);
+    /// Returns whether the last step that was tried has all its pods.
+    private boolean grow(GrowingCluster cluster, PodSlots slots) throws InterruptedException {
+        int last = line.number("--steps");
         for (int step = 1; ; step++) {
-            progress.accept("step %d of %d".formatted(step, plan.steps()));
-            Findings found = cluster.step(plan.nodesAt(step));
+            progress("step %d of %d".formatted(step, last));
+            int nodes = (int) ((long) line.number("--nodes") * step / last);
+            Findings found = cluster.step(nodes);
             steps.add(found);
-            progress.accept(Findings.table(List.of(found)).stripTrailing());
-            boolean goesOn =
-                    found.problems().isEmpty()
-                            || (plan.keepGoing() && cluster.hasGrownTo(plan.nodesAt(step)));
-            if (step == plan.steps() || !goesOn) {
-                return plan.nodesAt(step);
+            progress(Findings.table(List.of(found)).stripTrailing());
+            if (step == last
+                    || !(found.passed()
+                            || (line.isOn("--keep-going") && cluster.hasGrownTo(nodes)))) {
+                return slots.nodes() == nodes;
             }
         }
     }
 
-    private void restart(LocalApiServer own, PodSlots slots)
-            throws IOException, InterruptedException {
+    private void restart(LocalApiServer own, PodSlots slots) throws InterruptedException {
         Findings found = begin("after a restart");
         long stopping = System.nanoTime();
         own.process().close();
@@ -113,50 +157,73 @@ public final class ScaleRun {
         found.measure("stop, s", (starting - stopping) / 1e9);
         try {
             own.start();
-            try (HttpConnections admin =
-                    new HttpConnector(own.awaitReady().endpoint(), HTTP_2).open(1, 1)) {
-                admin.awaitStatus(OutgoingRequest.get("/readyz"), READY_WITHIN, 200, 429, 500, 503);
+            try (var admin = ClusterClient.administrator(own.awaitReady(), this::progress)) {
+                admin.caller()
+                        .awaitStatus(
+                                OutgoingRequest.get("/readyz"), READY_WITHIN, 200, 429, 500, 503);
+                found.measure("start until ready, s", (System.nanoTime() - starting) / 1e9);
+                found.measure("start until ready, server CPU s", own.cpuSeconds());
+                admin.observe(found, own, new PodAudit(admin, slots, found)::listByPages);
             }
+            var _ = hasDied(own, found);
         } catch (IOException e) {
-            found.problem(String.valueOf(e.getMessage()));
-            return;
+            found.problems().add(String.valueOf(e.getMessage()));
         }
-        found.measure("start until ready, s", (System.nanoTime() - starting) / 1e9);
-        found.measure("start until ready, server CPU s", server.cpuSeconds());
-        try (var loop = new ClientLoop(server.endpoint(), progress)) {
-            audit(loop, found, new PodAudit(loop, slots, progress, found)::checkCount);
-        }
-        var _ = reportDeath(found);
     }
 
     private Findings begin(String title) {
-        progress.accept(title);
-        var found = new Findings();
-        checks.put(title, found);
-        return found;
+        progress(title);
+        return checks.computeIfAbsent(title, _ -> new Findings());
     }
 
-    private interface AuditPart {
-        void run() throws InterruptedException;
-    }
-
-    private void audit(ClientLoop loop, Findings found, AuditPart part)
-            throws InterruptedException {
-        try {
-            part.run();
-        } catch (CallFailure failure) {
-            loop.execute(() -> loop.observations().failed(failure));
-        }
-        found.add(loop.takeObservations());
-        found.memory("server", server);
-    }
-
-    /// Whether the run's own server has ended.
-    private boolean reportDeath(Findings found) {
+    /// Whether the run's own server has ended, which is then a problem.
+    private static boolean hasDied(ApiServer server, Findings found) {
         if (server instanceof LocalApiServer own && !own.process().isAlive()) {
-            found.problem(own.explain("the server has exited"));
+            found.problems().add(own.explain("the server has exited"));
             return true;
         }
         return false;
+    }
+
+    private void progress(String text) {
+        long elapsed = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+        text.lines().forEach(each -> System.err.printf("%4d s  %s%n", elapsed, each));
+    }
+
+    private String conditions(ApiServer server) throws IOException {
+        String target =
+                line.isGiven("--kubeconfig")
+                        ? server.endpoint().url().toString()
+                        : ("leme up " + line.text("--java-opts")).strip();
+        String load =
+                String.format(
+                        Locale.ROOT,
+                        "%.1f pods replaced a second for each 1,000 nodes; steps of %.0f s",
+                        line.decimal("--turnover"),
+                        seconds("--duration"));
+        return "%s; %s; %d Deployments; %s"
+                .formatted(
+                        machine(),
+                        target,
+                        line.number("--deployments"),
+                        line.isOn("--pods-only") ? "pods only" : load);
+    }
+
+    /// The results so far, also of a run that was interrupted.
+    String text() {
+        var text =
+                new StringBuilder(
+                        String.format(
+                                Locale.ROOT, "steps, with new pods of %,d bytes%n", podBytes));
+        text.append(Findings.table(steps));
+        checks.forEach((title, found) ->
+                text.append("%s%n%s".formatted(title, Findings.table(List.of(found)))));
+        List<Findings> passed = steps.stream().takeWhile(Findings::passed).toList();
+        String verdict =
+                passed.isEmpty()
+                        ? "the first step failed"
+                        : "the steps passed up to %s pods"
+                                .formatted(passed.getLast().figures().get("pods"));
+        return "%s%s%s%n".formatted(text, verdict, finished ? "" : "; the run was interrupted");
     }
 }

@@ -3,10 +3,7 @@
 ///
 /// [ScaleRun] grows the cluster in *steps*. A step adds pods and nodes, and then measures a steady
 /// load against the objectives of Kubernetes. A *slot* is the place of one pod on one node; the
-/// turnover replaces the pod in it.
-///
-/// Threads: all clients and their state belong to one event loop, so nothing is locked. The thread
-/// of the command hands work to that loop, and waits.
+/// turnover replaces the pod in it. Each piece of work has a virtual thread.
 @NullMarked
 package io.leme.bench.scale;
 

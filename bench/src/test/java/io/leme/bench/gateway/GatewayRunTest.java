@@ -1,18 +1,15 @@
 package io.leme.bench.gateway;
 
-import static io.leme.testbed.http.HttpProtocol.HTTP_2;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.bench.BenchLines;
 import io.leme.bench.ShortLivedJvm;
-import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.cluster.ApiServer;
 import io.leme.testbed.cluster.ExternalApiServer;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.ServerSource;
-import io.leme.testbed.http.HttpConnections;
-import io.leme.testbed.http.HttpConnector;
-import io.leme.testbed.http.HttpProtocol;
+import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
@@ -30,6 +27,13 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 @Tag("benchmark")
 class GatewayRunTest {
+    private static final String SMALL =
+            """
+            gateway --connections=2 --pods=20 --watchers=3 --watched-writes=20 --rounds=1
+            --warm-up=0 --ramp=50ms --duration=1500ms --large-pods=5 --patch-watchers=2
+            --custom-objects=3\s\
+            """;
+
     @TempDir private Path directory;
 
     /// The runs share a server, because its start takes most of the time. The few writes run beside
@@ -60,16 +64,12 @@ class GatewayRunTest {
             GatewayTraining.run(running.endpoint(), 40);
             assertThat(running.liveHeapBytes()).isPositive();
         }
-        assertThat(directory).as("data of ended servers").isEmptyDirectory();
+        assertThat(directory.resolve("servers")).as("data of ended servers").isEmptyDirectory();
     }
 
     private void measureEveryScenario(ServerSource server) throws Exception {
-        GatewayPlan plan =
-                plan(GatewayScenario.parseAll(List.of("all")), HttpProtocol.HTTP_1_1, server);
+        Results results = measure("--http=1.1 --scenarios=all", server);
 
-        Results results = new GatewayRun(plan, new ResultCollector(_ -> {})).run("a test");
-
-        assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios())
                 .containsExactly("create", "memory", "get", "update", "lease", "list", "watch");
         assertThat(results.samples())
@@ -79,11 +79,8 @@ class GatewayRunTest {
 
     @Test
     void aNewServerIsMeasuredFromItsStart() throws Exception {
-        GatewayPlan plan = plan(List.of(GatewayScenario.COLD), HttpProtocol.HTTP_2, own());
-
         Results results =
-                new ColdRun(plan, new ResultCollector(_ -> {}))
-                        .run(plan.servers().getFirst(), "a test");
+                newRun("--scenarios=cold").cold(own(), Duration.ofSeconds(1)).results("a test");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios())
@@ -92,10 +89,10 @@ class GatewayRunTest {
                         "create, 0-1 s",
                         "get, 1-2 s",
                         "lease, 2-3 s",
-                        "mixed, 3-5 s",
-                        "create, 5-6 s",
-                        "get, 6-7 s",
-                        "lease, 7-8 s");
+                        "mixed, 3-9 s",
+                        "create, 9-10 s",
+                        "get, 10-11 s",
+                        "lease, 11-12 s");
         Sample start = results.samples().getFirst();
         assertThat(start.figures()).containsOnlyKeys(Figure.READY, Figure.READY_CPU);
         assertThat(results.samples().subList(1, results.samples().size()))
@@ -103,19 +100,12 @@ class GatewayRunTest {
                 .allSatisfy(
                         each -> assertThat(each.figures()).containsKeys(Figure.RATE, Figure.P99))
                 .anySatisfy(GatewayRunTest::hasRateAndLatency);
-        assertThat(directory).as("data of ended servers").isEmptyDirectory();
+        assertThat(directory.resolve("servers")).as("data of ended servers").isEmptyDirectory();
     }
 
     private void measureWithoutProcesses(ServerSource against) throws Exception {
-        GatewayPlan plan =
-                plan(
-                        GatewayScenario.parseAll(List.of("memory", "lease", "watch")),
-                        HttpProtocol.HTTP_2,
-                        against);
+        Results results = measure("--scenarios=memory,lease,watch", against);
 
-        Results results = new GatewayRun(plan, new ResultCollector(_ -> {})).run("a test");
-
-        assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios()).as("memory is not known").containsExactly("lease", "watch");
         assertThat(results.samples().getFirst().figures())
                 .containsKeys(Figure.RATE, Figure.DRIVER_CPU)
@@ -123,32 +113,14 @@ class GatewayRunTest {
     }
 
     private void measureWrites(ServerSource server) throws Exception {
-        var plan =
-                new GatewayPlan(
-                        GatewayScenario.parseAll(List.of("first-large", "patch", "apply")),
-                        List.of(server),
-                        directory,
-                        new GatewayPlan.Client(HttpProtocol.HTTP_2, 2, 1),
-                        new GatewayPlan.Sizes(1, 1, 1),
-                        new GatewayPlan.Times(
-                                2,
-                                Duration.ZERO,
-                                Duration.ZERO,
-                                Duration.ofMillis(100),
-                                GatewayPlan.ColdTimes.DEFAULT));
-        var sizes = new WriteSizes(1, 5, ReplicaSetPods.LARGE_BYTES, 2, 3);
+        Results first = measure("--rounds=2 --scenarios=first-large", server);
+        Results large =
+                measure("--rounds=2 --ramp=0 --duration=100ms --scenarios=patch,apply", server);
 
-        Results first =
-                new FirstCreatesRun(plan, sizes, Duration.ZERO, new ResultCollector(_ -> {}))
-                        .run("a test");
-        Results large = new LargeObjectRun(plan, sizes, new ResultCollector(_ -> {})).run("a test");
-
-        assertThat(first.problems()).isEmpty();
         assertThat(first.samples())
                 .as("a running server is new once")
                 .map(each -> each.measurement().operations())
                 .containsExactly(5L);
-        assertThat(large.problems()).isEmpty();
         assertThat(large.samples())
                 .map(Sample::scenario)
                 .containsExactly("patch", "patch", "apply", "apply");
@@ -157,31 +129,30 @@ class GatewayRunTest {
                 .containsKeys(Figure.CPU, Figure.TOTAL_MEMORY);
     }
 
+    private Results measure(String flags, ServerSource server) throws Exception {
+        GatewayRun run = newRun(flags);
+        var scenarios = GatewayScenario.parseAll(run.line().list("--scenarios"));
+        Results results = run.measure(scenarios, List.of(server)).results("a test");
+        assertThat(results.problems()).isEmpty();
+        return results;
+    }
+
+    private GatewayRun newRun(String flags) {
+        return new GatewayRun(
+                BenchLines.of(SMALL + flags, directory), new ResultCollector(_ -> {}));
+    }
+
     private ServerSource own() {
         return new ServerSource.Gateway(
-                directory, ShortLivedJvm.options(), ServerProgram.leme(ShortLivedJvm.options()));
+                directory.resolve("servers"),
+                ShortLivedJvm.options(),
+                ServerProgram.leme(ShortLivedJvm.options()));
     }
 
     private static String get(ApiServer server, String path) throws Exception {
-        try (HttpConnections connections =
-                new HttpConnector(server.endpoint(), HTTP_2).open(1, 1)) {
-            return connections.call(OutgoingRequest.get(path)).await(200);
+        try (ApiCaller caller = server.endpoint().connect()) {
+            return caller.call(OutgoingRequest.get(path), 200).text();
         }
-    }
-
-    private GatewayPlan plan(
-            List<GatewayScenario> scenarios, HttpProtocol protocol, ServerSource server) {
-        var cold =
-                new GatewayPlan.ColdTimes(
-                        Duration.ofSeconds(2), Duration.ofSeconds(1), Duration.ofSeconds(2));
-        return new GatewayPlan(
-                scenarios,
-                List.of(server),
-                directory,
-                new GatewayPlan.Client(protocol, 2, 1),
-                new GatewayPlan.Sizes(20, 3, 20),
-                new GatewayPlan.Times(
-                        1, Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(1500), cold));
     }
 
     private static void hasRateAndLatency(Sample sample) {

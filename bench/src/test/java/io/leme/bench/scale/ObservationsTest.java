@@ -2,6 +2,9 @@ package io.leme.bench.scale;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.testbed.http.ApiWatch;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.http.OutgoingRequest;
 import org.junit.jupiter.api.Test;
 
 class ObservationsTest {
@@ -19,7 +22,7 @@ class ObservationsTest {
         seen.answered(ClusterCall.LIST_NODES, 0, 29 * SECOND);
         seen.answered(ClusterCall.LIST_PODS_OF_NAMESPACE, 0, 31 * SECOND);
 
-        assertThat(seen.problems())
+        assertThat(findings().problems())
                 .satisfiesExactly(
                         first ->
                                 assertThat(first)
@@ -35,20 +38,39 @@ class ObservationsTest {
     void theRampCountsErrorsButNoLatencies() {
         seen.measureFrom(SECOND);
         seen.answered(ClusterCall.GET_POD, 0, 5 * SECOND);
-        seen.failed(new CallFailure("get pods: status 500", "first"));
-        seen.failed(new CallFailure("get pods: status 500", "second"));
+        seen.failed("get pods: status 500: first");
+        seen.failed("get pods: status 500: second");
 
-        assertThat(seen.problems()).containsExactly("2 x get pods: status 500: first");
+        assertThat(findings().problems()).containsExactly("2 x get pods: status 500: first");
+        assertThat(findings().problems()).as("those of the next step").isEmpty();
     }
 
     @Test
     void anEventMayComeBeforeOrAfterTheResponseButOnlyAtItsOwnWatch() {
-        seen.received("all", "ADDED a", 1);
-        seen.expect("all", "ADDED a", 0);
-        seen.expect("all", "ADDED b", 0);
-        seen.expect("node", "ADDED b", 0);
-        seen.received("all", "ADDED b", 1);
+        var all = new ApiWatch(null, 0, OutgoingRequest.get("all"), seen);
+        var node = new ApiWatch(null, 0, OutgoingRequest.get("node"), seen);
+        seen.changed(all, new ObjectHead("ADDED", "a", "", "1", ""));
+        seen.expect(all, "ADDED", "a", "", 0);
+        seen.expect(all, "ADDED", "b", "", 0);
+        seen.expect(node, "ADDED", "b", "", 0);
+        seen.changed(all, new ObjectHead("ADDED", "b", "", "2", ""));
 
-        assertThat(seen.problems()).containsExactly("1 missed events, such as ADDED b at node");
+        assertThat(findings().problems())
+                .containsExactly("1 missed events, such as ADDED b at node");
+    }
+
+    @Test
+    void anEndedWatchIsCountedAndIsNoProblem() {
+        seen.ended();
+
+        Findings found = findings();
+        assertThat(found.figures()).containsEntry("ended watches", "1");
+        assertThat(found.passed()).isTrue();
+    }
+
+    private Findings findings() {
+        var found = new Findings();
+        seen.moveTo(found);
+        return found;
     }
 }

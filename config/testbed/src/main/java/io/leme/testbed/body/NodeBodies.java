@@ -1,8 +1,13 @@
 package io.leme.testbed.body;
 
+import io.leme.testbed.http.OutgoingRequest;
+import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -12,6 +17,10 @@ public final class NodeBodies {
     private static final int IMAGES = 25;
     private static final List<String> CONDITIONS =
             List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
+
+    private static final DateTimeFormatter MICRO_TIME =
+            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+                    .withZone(ZoneOffset.UTC);
 
     private NodeBodies() {}
 
@@ -61,16 +70,33 @@ public final class NodeBodies {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
+    /// The JSON of the lease of a node, renewed now.
+    ///
+    /// @param nodeUid empty for a lease without an owner
     /// @param version of the lease to renew; empty to create it
-    public static byte[] lease(String node, String nodeUid, String version, Instant now) {
-        return ProtobufBodies.of(
-                """
-                {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s",\
-                "resourceVersion":"%3$s","ownerReferences":[{"apiVersion":"v1","kind":"Node",\
-                "name":"%1$s","uid":"%2$s"}]},"spec":{"holderIdentity":"%1$s",\
-                "leaseDurationSeconds":40,"renewTime":"%4$s"}}\
-                """
-                        .formatted(node, nodeUid, version, RequestBodies.MICRO_TIME.format(now)));
+    public static String lease(String node, String nodeUid, String version) {
+        String owner =
+                nodeUid.isEmpty()
+                        ? ""
+                        : """
+                        ,"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"%s","uid":"%s"}]\
+                        """
+                                .formatted(node, nodeUid);
+        return """
+        {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s",\
+        "resourceVersion":"%2$s"%3$s},"spec":{"holderIdentity":"%1$s","leaseDurationSeconds":40,\
+        "renewTime":"%4$s"}}\
+        """
+                .formatted(node, version, owner, MICRO_TIME.format(Instant.now()));
+    }
+
+    /// Creates or renews a [#lease] in protobuf.
+    public static OutgoingRequest writeLease(
+            String leases, String node, String nodeUid, String version) {
+        byte[] body = ProtobufBodies.of(lease(node, nodeUid, version));
+        return version.isEmpty()
+                ? OutgoingRequest.protobuf(HttpMethod.POST, leases, body)
+                : OutgoingRequest.protobuf(HttpMethod.PUT, leases + "/" + node, body);
     }
 
     public static byte[] binding(String pod, String node) {

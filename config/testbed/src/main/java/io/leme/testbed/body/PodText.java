@@ -15,11 +15,33 @@ final class PodText {
     static final String NODE = BodyTemplate.placeholder('n', 11);
     static final String POD_IP = BodyTemplate.placeholder('p', 14);
     static final String HOST_IP = BodyTemplate.placeholder('h', 14);
+    static final String TIER = BodyTemplate.placeholder('t', 2);
+    static final String NUMBER = BodyTemplate.placeholder('c', 12);
     static final int MAX_CONTAINERS = 4;
     static final int CONTAINER_ID_LENGTH = 64;
 
     /// A plain pod has one container and no probes, volumes or token, and its status is short.
     static final int PLAIN_POD_BYTES = 2_500;
+
+    /// A pod without a service account token: the server would add its volume when the pod is
+    /// created, and a later update with this body would then change an immutable field.
+    static final String WEB =
+            """
+            {"apiVersion":"v1","kind":"Pod","metadata":{"name":"web-7d4b9c6f5d-%s","labels":{\
+            "app":"web","pod-template-hash":"7d4b9c6f5d","tier":"tier-%s"},"annotations":{\
+            "example.com/generation":"%s"}},"spec":{"nodeName":"%s","serviceAccountName":"default",\
+            "automountServiceAccountToken":false,"containers":[{"name":"web","image":\
+            "registry.example.com/team/web:1.27.3","ports":[{"name":"http","containerPort":8080},\
+            {"name":"metrics","containerPort":9090}],"env":[{"name":"LOG_LEVEL","value":"info"},\
+            {"name":"POD_NAME","valueFrom":{"fieldRef":{"fieldPath":"metadata.name"}}}],\
+            "resources":{"requests":{"cpu":"100m","memory":"128Mi"},"limits":{"memory":"256Mi"}},\
+            "livenessProbe":{"httpGet":{"path":"/live","port":"http"}},"readinessProbe":{\
+            "httpGet":{"path":"/ready","port":"http"}}},{"name":"proxy","image":\
+            "registry.example.com/team/proxy:2.1.0","args":["--upstream","127.0.0.1:8080"]}],\
+            "tolerations":[{"key":"node.kubernetes.io/not-ready","operator":"Exists",\
+            "effect":"NoExecute","tolerationSeconds":300}]}}\
+            """
+                    .formatted(SUFFIX, TIER, NUMBER, NODE);
 
     private static final int POD_BYTES = 4_400;
     private static final int CONTAINER_BYTES = 1_850;

@@ -19,21 +19,17 @@ public final class ReplicaSetPods {
     public static final int SMALL_BYTES = LARGE_BYTES / 10;
     public static final int MIN_BYTES = PodText.PLAIN_POD_BYTES;
 
-    /// The media type of [#runningStatus] and [#conditionPatch].
-    public static final String STRATEGIC_MERGE_PATCH = "application/strategic-merge-patch+json";
-
     /// Has no common factor with the number of suffixes, so that different pods get different ones.
     private static final long SUFFIX_STRIDE = 8_868_113;
 
-    private static final String NUMBER = BodyTemplate.placeholder('c', 12);
     private static final BodyTemplate CONDITION =
             BodyTemplate.json(
                     """
                     {"status":{"conditions":[{"type":"Ready","status":"True","message":\
                     "probe %s"}]}}\
                     """
-                            .formatted(NUMBER),
-                    List.of(NUMBER));
+                            .formatted(PodText.NUMBER),
+                    List.of(PodText.NUMBER));
 
     private final String deployment;
     private final String replicaSet;
@@ -45,13 +41,21 @@ public final class ReplicaSetPods {
 
     /// @param number of the Deployment, which decides its name, images and variables
     /// @param storedBytes about the size of a pod's JSON with managed fields and [#runningStatus]
-    /// @param ownerUid of the [#replicaSet]; a garbage collector deletes the pods if there is none
+    /// @param ownerUid of the ReplicaSet; a garbage collector deletes the pods if there is none
     public ReplicaSetPods(int number, int storedBytes, String ownerUid) {
-        var text = new PodText(number, storedBytes);
-        this.deployment = text.deployment();
-        this.replicaSet = text.replicaSet();
-        String pod = text.pod(ownerUid);
-        this.json = BodyTemplate.json(pod, List.of(PodText.SUFFIX, PodText.NODE));
+        this(new PodText(number, storedBytes), ownerUid);
+    }
+
+    private ReplicaSetPods(PodText text, String ownerUid) {
+        this(text.deployment(), text.replicaSet(), text.pod(ownerUid), text.runningStatus());
+    }
+
+    private ReplicaSetPods(String deployment, String replicaSet, String pod, String running) {
+        this.deployment = deployment;
+        this.replicaSet = replicaSet;
+        this.json =
+                BodyTemplate.json(
+                        pod, List.of(PodText.SUFFIX, PodText.NODE, PodText.TIER, PodText.NUMBER));
         this.protobuf = BodyTemplate.protobuf(pod, List.of(PodText.SUFFIX, PodText.NODE));
         this.unnamed =
                 BodyTemplate.protobuf(
@@ -62,12 +66,12 @@ public final class ReplicaSetPods {
         IntStream.range(0, PodText.MAX_CONTAINERS)
                 .mapToObj(PodText::containerId)
                 .forEach(reported::add);
-        this.status = BodyTemplate.json(text.runningStatus(), reported);
+        this.status = BodyTemplate.json(running, reported);
     }
 
-    /// The JSON of the ReplicaSet that owns the pods of a Deployment.
-    public static String replicaSet(int number) {
-        return new PodText(number, MIN_BYTES).replicaSetObject();
+    /// The pods of [PodText#WEB], which exist in JSON only, and have no status.
+    static ReplicaSetPods web() {
+        return new ReplicaSetPods("web", "web-7d4b9c6f5d", PodText.WEB, "");
     }
 
     /// The name of the Deployment, of its config map and of its secret, and the label `app`.
@@ -86,7 +90,15 @@ public final class ReplicaSetPods {
     }
 
     public byte[] json(long pod, int node) {
-        return json.fill(suffix(pod), nodeName(node));
+        return json(pod, node, 0);
+    }
+
+    byte[] json(long pod, int node, long generation) {
+        return json.fill(
+                suffix(pod),
+                nodeName(node),
+                digits(pod % 10, PodText.TIER.length()),
+                digits(generation, PodText.NUMBER.length()));
     }
 
     public byte[] protobuf(long pod, int node) {
@@ -99,7 +111,7 @@ public final class ReplicaSetPods {
     }
 
     /// A pod whose name the server generates.
-    public byte[] unnamedProtobuf(int node) {
+    byte[] unnamedProtobuf(int node) {
         return unnamed.fill(nodeName(node));
     }
 
@@ -122,7 +134,7 @@ public final class ReplicaSetPods {
     ///
     /// @param number differs between two patches of the same pod
     public static byte[] conditionPatch(long number) {
-        return CONDITION.fill(digits(number, NUMBER.length()));
+        return CONDITION.fill(digits(number, PodText.NUMBER.length()));
     }
 
     static String digits(long number, int length) {
@@ -141,7 +153,7 @@ public final class ReplicaSetPods {
     }
 
     /// An address whose last three parts have three digits each.
-    private static String address(int network, long number) {
+    static String address(int network, long number) {
         return "10."
                 + (network + number / 22_500 % 27)
                 + "."

@@ -1,5 +1,6 @@
 package io.leme.testbed.body;
 
+import io.leme.testbed.http.OutgoingRequest;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -10,8 +11,6 @@ import java.util.stream.IntStream;
 ///
 /// Threads: any.
 public final class WidgetConfigurations {
-    public static final String PLURAL = "widgets";
-
     private static final int SETTINGS = 48;
 
     private static final String REVISION = BodyTemplate.placeholder('r', 12);
@@ -44,29 +43,36 @@ public final class WidgetConfigurations {
         return BodyTemplate.json(json, List.of(REVISION));
     }
 
-    /// The JSON of the CustomResourceDefinition.
-    public String definition() {
-        return """
-        {"apiVersion":"apiextensions.k8s.io/v1","kind":"CustomResourceDefinition","metadata":{\
-        "name":"%1$s.%2$s"},"spec":{"group":"%2$s","scope":"Namespaced","names":{"plural":"%1$s",\
-        "kind":"Widget"},"versions":[{"name":"v1","served":true,"storage":true,"schema":{\
-        "openAPIV3Schema":{"type":"object","properties":{"spec":{"type":"object",\
-        "x-kubernetes-validations":[{"rule":"self.replicas <= self.maxReplicas"}],\
-        "required":["replicas","maxReplicas"],"properties":{"revision":{"type":"string"},\
-        "replicas":{"type":"integer"},"maxReplicas":{"type":"integer"},"settings":{"type":"array",\
-        "x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":["name"],"items":{\
-        "type":"object","required":["name"],"properties":{"name":{"type":"string"},\
-        "value":{"type":"string"},"weight":{"type":"integer"}}}}}}}}}}]}}\
-        """
-                .formatted(PLURAL, group);
+    public CustomKind kind() {
+        String schema =
+                """
+                {"type":"object","properties":{"spec":{"type":"object",\
+                "x-kubernetes-validations":[{"rule":"self.replicas <= self.maxReplicas"}],\
+                "required":["replicas","maxReplicas"],"properties":{"revision":{"type":"string"},\
+                "replicas":{"type":"integer"},"maxReplicas":{"type":"integer"},"settings":{\
+                "type":"array","x-kubernetes-list-type":"map","x-kubernetes-list-map-keys":\
+                ["name"],"items":{"type":"object","required":["name"],"properties":{"name":{\
+                "type":"string"},"value":{"type":"string"},"weight":{"type":"integer"}}}}}}}}\
+                """;
+        return new CustomKind(group, "Widget", true, schema);
     }
 
-    public static String name(int widget) {
+    /// The server-side apply with this number. The widgets take turns.
+    public OutgoingRequest apply(BenchNamespace namespace, long number) {
+        int widget = (int) (number % configurations.size());
+        String path =
+                namespace.path(group + "/v1", "widgets/" + name(widget))
+                        + "?fieldManager=operator&force=true";
+        return OutgoingRequest.patch(
+                path, "application/apply-patch+yaml", configuration(widget, number));
+    }
+
+    static String name(int widget) {
         return "widget-" + widget;
     }
 
     /// @param revision the one field that differs between two configurations of a widget
-    public byte[] configuration(int widget, long revision) {
+    byte[] configuration(int widget, long revision) {
         return configurations.get(widget).fill(ReplicaSetPods.digits(revision, REVISION.length()));
     }
 }

@@ -62,6 +62,7 @@ public final class ApiCaller implements AutoCloseable {
     /// Opens one connection for another user, whom this one impersonates. It shares the threads of
     /// this caller, and ends with it at the latest.
     ///
+    /// @param user empty to stay the same user
     /// @param group empty for none
     public ApiCaller impersonate(String user, String group)
             throws IOException, InterruptedException {
@@ -93,6 +94,11 @@ public final class ApiCaller implements AutoCloseable {
     public ApiCaller reconnecting() {
         reconnects = true;
         return this;
+    }
+
+    /// The server of the first slot, with the credentials.
+    public ApiEndpoint endpoint() {
+        return channels.get(0).route().endpoint();
     }
 
     /// The number of slots.

@@ -6,7 +6,6 @@ import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBeh
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolNames;
 import java.util.Arrays;
-import java.util.Map;
 
 /// Version of HTTP that connections use.
 public enum HttpProtocol {
@@ -44,12 +43,5 @@ public enum HttpProtocol {
                 SelectorFailureBehavior.NO_ADVERTISE,
                 SelectedListenerFailureBehavior.ACCEPT,
                 alpnName);
-    }
-
-    RequestSender newSender(ApiEndpoint endpoint, Map<String, String> moreHeaders) {
-        return switch (this) {
-            case HTTP_1_1 -> new Http1Sender(endpoint, moreHeaders);
-            case HTTP_2 -> new Http2Sender(endpoint, moreHeaders);
-        };
     }
 }

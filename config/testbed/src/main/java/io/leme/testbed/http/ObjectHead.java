@@ -21,7 +21,7 @@ public record ObjectHead(String eventType, String name, String uid, String versi
     /// A page of a list.
     ///
     /// @param continueToken empty on the last page
-    public record ListPage(List<String> names, String version, String continueToken) {}
+    public record ListPage(List<String> names, String version, String continueToken, int bytes) {}
 
     /// Takes the first fields with these names, so the text may be cut off after the metadata.
     public static ObjectHead ofJson(String object) {
@@ -63,7 +63,7 @@ public record ObjectHead(String eventType, String name, String uid, String versi
         for (ByteBuf item = skipTo(list, 2); item.isReadable(); item = skipTo(list, 2)) {
             names.add(text(field(item, 1), 1));
         }
-        return new ListPage(names, text(metadata, 2), text(metadata, 3));
+        return new ListPage(names, text(metadata, 2), text(metadata, 3), envelope.readableBytes());
     }
 
     private static ByteBuf unwrap(ByteBuf envelope) {

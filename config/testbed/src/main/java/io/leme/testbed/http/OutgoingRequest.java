@@ -19,10 +19,11 @@ public record OutgoingRequest(
         String contentType,
         String accept,
         boolean complete) {
-    static final String CONTENT_TYPE = "application/json";
-    private static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    public static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
+    public static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
+
+    private static final String CONTENT_TYPE = "application/json";
     private static final String PROTOBUF_OR_JSON = PROTOBUF + "," + CONTENT_TYPE;
-    static final String USER_AGENT = "leme-bench";
     private static final byte[] NO_BODY = {};
 
     public static OutgoingRequest of(HttpMethod method, String path) {
@@ -45,13 +46,12 @@ public record OutgoingRequest(
         return of(HttpMethod.POST, path, json.getBytes(UTF_8));
     }
 
-    public static OutgoingRequest patch(String path, String mediaType, String patch) {
-        return new OutgoingRequest(
-                HttpMethod.PATCH, path, patch.getBytes(UTF_8), mediaType, CONTENT_TYPE, true);
+    public static OutgoingRequest patch(String path, String mediaType, byte[] patch) {
+        return new OutgoingRequest(HttpMethod.PATCH, path, patch, mediaType, CONTENT_TYPE, true);
     }
 
     public static OutgoingRequest mergePatch(String path, String patch) {
-        return patch(path, "application/merge-patch+json", patch);
+        return patch(path, "application/merge-patch+json", patch.getBytes(UTF_8));
     }
 
     /// A request of client-go for a built-in kind: the response is in protobuf.
@@ -61,10 +61,10 @@ public record OutgoingRequest(
         return new OutgoingRequest(method, path, body, PROTOBUF, PROTOBUF_OR_JSON, true);
     }
 
-    /// A patch whose response is in protobuf, if the kind has such a form.
-    public static OutgoingRequest protobufPatch(String path, String mediaType, byte[] patch) {
-        return new OutgoingRequest(
-                HttpMethod.PATCH, path, patch, mediaType, PROTOBUF_OR_JSON, true);
+    /// A strategic merge patch whose response is in protobuf.
+    public static OutgoingRequest strategicPatch(String path, byte[] patch) {
+        String type = "application/strategic-merge-patch+json";
+        return new OutgoingRequest(HttpMethod.PATCH, path, patch, type, PROTOBUF_OR_JSON, true);
     }
 
     public static OutgoingRequest protobufGet(String path) {

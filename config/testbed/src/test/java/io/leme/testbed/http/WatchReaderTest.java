@@ -90,7 +90,9 @@ class WatchReaderTest {
                         .concat(field(1, metadata));
 
         assertThat(whole(envelope(list)).page())
-                .isEqualTo(new ObjectHead.ListPage(List.of("a", "b"), "9", "next"));
+                .isEqualTo(
+                        new ObjectHead.ListPage(
+                                List.of("a", "b"), "9", "next", envelope(list).size()));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.leme.bench;
+package io.leme.bench.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

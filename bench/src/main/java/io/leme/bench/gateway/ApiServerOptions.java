@@ -1,5 +1,6 @@
-package io.leme.bench;
+package io.leme.bench.gateway;
 
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ExternalApiServer;
 import io.leme.testbed.cluster.LocalApiServer;

@@ -1,4 +1,4 @@
-package io.leme.bench;
+package io.leme.bench.run;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ProcFiles;
@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /// Base of the commands: reads the flags that they share, and writes their results.
-interface BenchCommand {
+public interface BenchCommand {
     int MAX_VALUE_BYTES = 1_500_000;
 
     CommandLine line();
@@ -36,6 +36,19 @@ interface BenchCommand {
 
     default Phases phases() {
         return new Phases(line().seconds("--warm-up"), line().seconds("--duration"));
+    }
+
+    /// Refuses a number or a duration that is not above 0.
+    default void requirePositive(String... flags) {
+        Stream.of(flags)
+                .filter(flag -> seconds(flag) <= 0)
+                .forEach(flag -> line().problem(flag, "must be above 0"));
+    }
+
+    default void requireNotNegative(String... flags) {
+        Stream.of(flags)
+                .filter(flag -> seconds(flag) < 0)
+                .forEach(flag -> line().problem(flag, "must be at least 0"));
     }
 
     default double seconds(String flag) {
