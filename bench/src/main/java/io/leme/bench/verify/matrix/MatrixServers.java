@@ -10,6 +10,9 @@ import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.Startup;
+import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiResponse;
+import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -20,7 +23,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -33,12 +35,14 @@ final class MatrixServers implements AutoCloseable {
 
     private static final int WARM_UP_REQUESTS = 200;
     private static final int LOCATING_READS = 8;
+    private static final String NAMESPACE = "/api/v1/namespaces/default";
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final MatrixPlan plan;
     private final Closer closer;
     private final LocalCluster cluster;
     private final FaultyGateway gateway;
-    private final ConfigMapRequests configMaps;
+    private final ApiCaller administrator;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final AtomicLong names = new AtomicLong();
 
@@ -70,7 +74,8 @@ final class MatrixServers implements AutoCloseable {
                                 cluster.clientUrls(),
                                 gatewayOptions,
                                 List.of()));
-        configMaps = closer.add(new ConfigMapRequests(gateway.server().awaitReady().endpoint()));
+        administrator =
+                closer.add(gateway.server().awaitReady().endpoint().connect().reconnecting());
     }
 
     static MatrixServers start(MatrixPlan plan, boolean diskImages, Path directory)
@@ -90,9 +95,15 @@ final class MatrixServers implements AutoCloseable {
     /// Whether the gateway creates a config map, and then lists it.
     boolean createAndList() throws InterruptedException {
         String name = uniqueName();
-        Optional<String> key = configMaps.create(name);
-        key.ifPresent(this::acknowledge);
-        return key.isPresent() && configMaps.isListed(name);
+        String path = NAMESPACE + "/configmaps";
+        var create = OutgoingRequest.post(path, "{\"metadata\":{\"name\":\"" + name + "\"}}");
+        if (!administrator.attempt(create, TIMEOUT).succeeded()) {
+            return false;
+        }
+        acknowledge("/registry/configmaps/default/" + name);
+        var list = OutgoingRequest.get(path + "?fieldSelector=metadata.name%3D" + name);
+        ApiResponse listed = administrator.attempt(list, TIMEOUT);
+        return listed.succeeded() && listed.text().contains('"' + name + '"');
     }
 
     MatrixPlan plan() {
@@ -133,7 +144,7 @@ final class MatrixServers implements AutoCloseable {
     LocalMember memberOfGateway() throws InterruptedException {
         long[] before = IntStream.range(0, cluster.size()).mapToLong(this::passedBytes).toArray();
         for (int i = 0; i < LOCATING_READS; i++) {
-            configMaps.readNamespace();
+            var _ = administrator.attempt(OutgoingRequest.get(NAMESPACE), TIMEOUT);
         }
         int busiest =
                 IntStream.range(0, cluster.size())

@@ -13,6 +13,11 @@ import java.util.stream.Stream;
 public final class ProcFiles {
     private static final Path ROOT = Path.of("/proc");
 
+    /// Linux reports CPU time in hundredths of a second on all platforms.
+    private static final double TICKS_PER_SECOND = 100.0;
+
+    private static final int USER_TICKS_FIELD = 11;
+
     private ProcFiles() {}
 
     /// @param file relative to `/proc`, or absolute
@@ -38,6 +43,17 @@ public final class ProcFiles {
                 .filter(line -> line.startsWith(name))
                 .map(line -> line.substring(line.indexOf(':') + 1).strip())
                 .findFirst();
+    }
+
+    /// The sum of user and kernel time in a file `stat`. Counts the fields after the program name,
+    /// because the name is in parentheses and may contain blanks.
+    static double cpuSeconds(String stat) {
+        return Stream.of(stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1))
+                        .skip(USER_TICKS_FIELD)
+                        .limit(2)
+                        .mapToLong(Long::parseLong)
+                        .sum()
+                / TICKS_PER_SECOND;
     }
 
     /// The first number in a [#field], or 0.

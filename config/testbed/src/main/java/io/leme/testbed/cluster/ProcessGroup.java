@@ -3,7 +3,8 @@ package io.leme.testbed.cluster;
 import java.util.List;
 import java.util.stream.LongStream;
 
-/// Processes whose resource usage is reported together.
+/// Processes whose resource usage is reported together. One that has exited uses nothing, like all
+/// on a system without `/proc`.
 public interface ProcessGroup {
     /// This process.
     ProcessGroup DRIVER = () -> List.of(ProcessHandle.current().pid());
@@ -12,12 +13,14 @@ public interface ProcessGroup {
     List<Long> processIds();
 
     default double cpuSeconds() {
-        return processIds().stream().mapToDouble(id -> ProcessUsage.of(id).cpuSeconds()).sum();
+        return processIds().stream()
+                .mapToDouble(id -> ProcFiles.cpuSeconds(ProcFiles.read(id + "/stat")))
+                .sum();
     }
 
     /// The resident memory of each process.
     default LongStream residentBytes() {
-        return processIds().stream().mapToLong(id -> ProcessUsage.of(id).residentBytes());
+        return bytes("VmRSS");
     }
 
     default long largestResidentBytes() {
@@ -26,8 +29,11 @@ public interface ProcessGroup {
 
     /// The sum of the peaks of all processes.
     default long peakResidentBytes() {
+        return bytes("VmHWM").sum();
+    }
+
+    private LongStream bytes(String field) {
         return processIds().stream()
-                .mapToLong(id -> ProcFiles.number(ProcFiles.read(id + "/status"), "VmHWM") * 1024)
-                .sum();
+                .mapToLong(id -> ProcFiles.number(ProcFiles.read(id + "/status"), field) * 1024);
     }
 }

@@ -1,4 +1,5 @@
-/// The faults that can be injected into a cluster, and how each begins and ends.
+/// Injects faults. [Faults] is their catalogue. [StoreFaults] and [ClientFaults] choose their
+/// victims and parameters at random, for the kinds that the command line names.
 @NullMarked
 package io.leme.testbed.fault;
 
