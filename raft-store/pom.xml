@@ -34,6 +34,18 @@
           <artifactId>leme-fixtures</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
       <build>
         <plugins>

@@ -193,6 +193,18 @@
           <scope>test</scope>
         </dependency>
         <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
           <groupId>io.etcd</groupId>
           <artifactId>jetcd-core</artifactId>
           <scope>test</scope>

@@ -18,6 +18,8 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- The tests use the testbed. -->
+    <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <maven.deploy.skip>false</maven.deploy.skip>
     <leme.flatten>ossrh</leme.flatten>
     <leme.module>io.leme.client</leme.module>
@@ -78,6 +80,24 @@
           <groupId>io.leme</groupId>
           <artifactId>leme-fixtures</artifactId>
           <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-testbed</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.leme</groupId>
+          <artifactId>leme-common</artifactId>
+          <scope>test</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
         </dependency>
       </dependencies>
     </profile>

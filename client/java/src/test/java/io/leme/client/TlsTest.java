@@ -9,10 +9,10 @@ import io.grpc.TlsServerCredentials;
 import io.leme.client.config.TlsMaterial;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
-import io.leme.client.fake.Certificates;
 import io.leme.client.fake.FakeEtcd;
 import io.leme.client.fake.FakeStore;
 import io.leme.client.kv.ByteSequence;
+import io.leme.testbed.cluster.TestCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,13 +31,13 @@ final class TlsTest {
     private static final ByteSequence A = ByteSequence.utf8("a");
 
     @TempDir private Path folder;
-    private Certificates authority;
+    private TestCertificates authority;
     @AutoClose private FakeEtcd etcd;
 
     @BeforeEach
     void start() throws IOException {
-        authority = new Certificates(folder, "authority");
-        Certificates.Identity server = authority.issue("server", "server");
+        authority = new TestCertificates(folder);
+        TestCertificates.Identity server = authority.issueForAddress("server");
         etcd =
                 FakeEtcd.startSecure(
                         new FakeStore(),
@@ -62,7 +62,7 @@ final class TlsTest {
 
     @Test
     void aClientWithATrustedCertificateIsAccepted() {
-        Certificates.Identity own = authority.issue("client", "gateway");
+        TestCertificates.Identity own = authority.issue("client", "gateway");
         TlsMaterial material =
                 TlsMaterial.trusting(authority.authority())
                         .withIdentity(own.certificate(), own.key());
@@ -88,8 +88,8 @@ final class TlsTest {
     @Tag("slow")
     void aServerOfAnUntrustedAuthorityIsRejected() throws IOException {
         Path elsewhere = Files.createDirectory(folder.resolve("elsewhere"));
-        Certificates other = new Certificates(elsewhere, "other");
-        Certificates.Identity own = authority.issue("client", "gateway");
+        TestCertificates other = new TestCertificates(elsewhere);
+        TestCertificates.Identity own = authority.issue("client", "gateway");
         TlsMaterial material =
                 TlsMaterial.trusting(other.authority()).withIdentity(own.certificate(), own.key());
 
@@ -116,7 +116,7 @@ final class TlsTest {
 
     @Test
     void theVariablesOfEtcdctlAreEnoughToConnect() {
-        Certificates.Identity own = authority.issue("client", "gateway");
+        TestCertificates.Identity own = authority.issue("client", "gateway");
         Map<String, String> variables =
                 Map.of(
                         "ETCDCTL_ENDPOINTS", etcd.endpoint().replace("http://", ""),
@@ -160,7 +160,7 @@ final class TlsTest {
         assertFailsWith(
                 url.replace("127.0.0.1", "localhost"),
                 "the server's certificate is not valid for localhost");
-        authority = new Certificates(Files.createDirectory(folder.resolve("other")), "other");
+        authority = new TestCertificates(Files.createDirectory(folder.resolve("other")));
         assertFailsWith(url, "the server's certificate is not signed by a trusted CA");
     }
 

@@ -19,6 +19,7 @@ import io.leme.store.mvcc.Stamps;
 import io.leme.store.rpc.call.AuthorInterceptor;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.testbed.cluster.TestCertificates;
 import io.leme.wire.auth.Permission;
 import io.leme.wire.lock.LockGrpc;
 import io.leme.wire.lock.LockRequest;

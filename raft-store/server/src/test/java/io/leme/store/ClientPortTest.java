@@ -14,8 +14,9 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
-import io.leme.fixtures.FreePorts;
-import io.leme.store.TestCertificates.Identity;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import io.leme.wire.batch.BatchGrpc;
 import io.leme.wire.batch.TxnsRequest;
 import io.leme.wire.history.ChangesRequest;
@@ -71,7 +72,7 @@ class ClientPortTest {
 
     @Test
     void probesHaveAPortOfTheirOwnInTheClear() throws Exception {
-        String root = "http://127.0.0.1:" + FreePorts.take();
+        String root = "http://127.0.0.1:" + ServerPorts.next();
         try (RunningStore store =
                         RunningStore.start(directory, "http", "--listen-metrics-urls=" + root);
                 HttpClient http = HttpClient.newHttpClient()) {

@@ -2,7 +2,8 @@ package io.leme.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.TestCertificates.Identity;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.ManagedChannel;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.MemberAddRequest;
 import java.io.IOException;
@@ -29,8 +29,8 @@ class LearnerPortTest {
 
     @Test
     void aLearnerKnowsThatItIsOneAndServesNoMoreInJsonThanItMay() throws Exception {
-        String founderPeer = "http://127.0.0.1:" + FreePorts.take();
-        String learnerPeer = "http://127.0.0.1:" + FreePorts.take();
+        String founderPeer = "http://127.0.0.1:" + ServerPorts.next();
+        String learnerPeer = "http://127.0.0.1:" + ServerPorts.next();
         String founders = "founder=" + founderPeer;
         try (RunningStore founder = start("founder", founderPeer, founders, "new")) {
             addLearner(founder, learnerPeer);

@@ -12,11 +12,12 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
-import io.leme.fixtures.FreePorts;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.rpc.RawConnection;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MemberListRequest;
@@ -61,7 +62,7 @@ class ListenersTest {
 
     private final EventLoopGroup loop =
             new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-    private final int sharedPort = FreePorts.take();
+    private final int sharedPort = ServerPorts.next();
     private Path directory;
     private TestCertificates certificates;
     private Identity identity;
@@ -82,7 +83,7 @@ class ListenersTest {
                                 .formatted(sharedPort, directory),
                         "--listen-metrics-urls=http%s,https%1$s".formatted(ANY),
                         "--listen-peer-urls=http://127.0.0.1:%d,http%s,http://localhost:0"
-                                .formatted(FreePorts.take(), ANY),
+                                .formatted(ServerPorts.next(), ANY),
                         "--cert-file=" + identity.certificate(),
                         "--key-file=" + identity.key(),
                         "--trusted-ca-file=" + certificates.authority(),
@@ -213,7 +214,7 @@ class ListenersTest {
 
     @Test
     void withoutAQuorumAClientIsServedAfterTwoElectionTimeouts() throws Exception {
-        String peer = "http://127.0.0.1:" + FreePorts.take();
+        String peer = "http://127.0.0.1:" + ServerPorts.next();
         long before = System.nanoTime();
         try (StoreServer alone =
                 open(
@@ -222,7 +223,7 @@ class ListenersTest {
                         "--listen-peer-urls=" + peer,
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=default=%s,other=http://127.0.0.1:%d"
-                                .formatted(peer, FreePorts.take()))) {
+                                .formatted(peer, ServerPorts.next()))) {
             URI client = URI.create("http://127.0.0.1:" + alone.clientPort());
 
             assertThat(head(client, "GET /livez HTTP/1.1\r\n\r\n")).startsWith("HTTP/1.1 200");

@@ -11,6 +11,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.grpc.reflection.v1.ServerReflectionRequest;
 import io.grpc.stub.ClientCalls;
+import io.leme.testbed.cluster.TestCertificates;
 import io.leme.wire.rpc.AlarmRequest;
 import io.leme.wire.rpc.AlarmRequest.AlarmAction;
 import io.leme.wire.rpc.AlarmType;

@@ -2,8 +2,9 @@ package io.leme.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
-import io.leme.store.TestCertificates.Identity;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,7 +31,7 @@ class PeerCallersTest {
     void makeCertificates() throws IOException {
         certificates = new TestCertificates(directory);
         member = certificates.issue("member");
-        port = FreePorts.take();
+        port = ServerPorts.next();
     }
 
     /// The revoked one is turned away though it has a session from before.

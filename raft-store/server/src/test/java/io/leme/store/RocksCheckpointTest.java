@@ -5,7 +5,6 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.store.apply.Applier;
 import io.leme.store.auth.SimpleTokenProvider;
 import io.leme.store.base.Bytes;
@@ -24,6 +23,7 @@ import io.leme.store.ratis.config.RatisSettingsFixture;
 import io.leme.store.server.ApplyEventDispatcher;
 import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ class RocksCheckpointTest {
 
     @BeforeEach
     void threeMembersRun() {
-        ports = FreePorts.take(3);
+        ports = ServerPorts.next(3);
         IntStream.range(0, 3).forEach(member -> members.add(start(member)));
     }
 

@@ -5,10 +5,11 @@ import io.grpc.ManagedChannelBuilder;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.netty.NettyChannelBuilder;
-import io.leme.fixtures.FreePorts;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -38,9 +39,9 @@ public final class RunningStore implements AutoCloseable {
     /// With `scheme` on the client port and further flags; ready to serve.
     public static RunningStore start(Path directory, String scheme, String... more)
             throws Exception {
-        int clientPort = FreePorts.take();
+        int clientPort = ServerPorts.next();
         String client = scheme + "://127.0.0.1:" + clientPort;
-        String peer = "http://127.0.0.1:" + FreePorts.take();
+        String peer = "http://127.0.0.1:" + ServerPorts.next();
         List<String> flags =
                 new ArrayList<>(
                         List.of(

@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.leme.store.TestCertificates.Identity;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthRoleAddRequest;
 import io.leme.wire.rpc.KVGrpc;

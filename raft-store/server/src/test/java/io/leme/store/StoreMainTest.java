@@ -3,8 +3,8 @@ package io.leme.store;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.NotifySocket;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -97,8 +97,8 @@ class StoreMainTest {
     }
 
     private ProcessBuilder command(NotifySocket systemd) {
-        String clientUrl = "http://127.0.0.1:" + FreePorts.take();
-        String peerUrl = "http://127.0.0.1:" + FreePorts.take();
+        String clientUrl = "http://127.0.0.1:" + ServerPorts.next();
+        String peerUrl = "http://127.0.0.1:" + ServerPorts.next();
         var builder =
                 new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

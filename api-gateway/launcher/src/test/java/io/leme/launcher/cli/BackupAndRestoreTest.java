@@ -14,7 +14,6 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.StoreCommands;
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FileTrees;
 import io.leme.fixtures.Promised;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.launcher.command.BackupCommands;
@@ -24,6 +23,7 @@ import io.leme.store.cli.snapshot.SnapshotCommands;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -216,7 +216,7 @@ class BackupAndRestoreTest {
         a.leme().output("settings set --archive-url " + folder.resolve("archive"));
         Path file = snapshot(a);
         TestMachine copy = machine("copy");
-        FileTrees.copy(a.data.resolve("pki"), Files.createDirectory(copy.data).resolve("pki"));
+        DataDirectory.copy(a.data.resolve("pki"), Files.createDirectory(copy.data).resolve("pki"));
         var words =
                 List.of("restore", file.toString(), "--up-data-dir=" + copy.data, "--rehearsal");
         assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.process.RawClient;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.SocketTimeoutException;
@@ -54,7 +54,7 @@ class BackupTest {
 
     @BeforeAll
     static void save() throws Exception {
-        port = FreePorts.take();
+        port = ServerPorts.next();
         backup = folder.resolve("cluster.db");
         try (var store = new TestStore(folder.resolve("store"))) {
             try (var gateway =

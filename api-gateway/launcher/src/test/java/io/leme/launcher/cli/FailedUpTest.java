@@ -3,9 +3,9 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,7 +20,7 @@ class FailedUpTest {
 
     @Test
     void aPortOfTwoFlagsIsRefused() {
-        int port = FreePorts.take();
+        int port = ServerPorts.next();
 
         assertThatThrownBy(() -> PortCheck.require("127.0.0.1", Map.of("--a", port, "--b", port)))
                 .hasMessageContaining("both name port " + port);

@@ -10,11 +10,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FileTrees;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
 import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.encryption.RetiredKeys;
+import io.leme.testbed.cluster.DataDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -152,7 +152,7 @@ class KeyRotationTest {
     void keysThatAreOlderThanTheDataAreRefused() throws Exception {
         TestMachine a = machine("a").found("--encrypt-secrets");
         a.leme().output("kubeconfig leaked");
-        FileTrees.copy(a.data.resolve("pki"), folder.resolve("first-day"));
+        DataDirectory.copy(a.data.resolve("pki"), folder.resolve("first-day"));
         a.leme().output("encryption rotate");
         a.writeSecret("kept");
         a.leme().output("ca replace");

@@ -3,7 +3,7 @@ package io.leme.launcher.cli;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.EtcdProcess;
+import io.leme.testbed.cluster.EtcdProcess;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -34,7 +34,7 @@ class RestoredEtcdTest {
                             "{'metadata':{'name':'r'},'rules':[{'apiGroups':[''],"
                                     + "'resources':['configmaps'],'verbs':['list']}]}"));
             grant(gateway, "revoked");
-            etcd.saveSnapshot(folder.resolve("snapshot.db"));
+            assertThat(etcd.member().saveSnapshot(folder.resolve("snapshot.db"))).isTrue();
             List<String> objects = watch(gateway, MAPS + "?watch=1");
             List<String> keys = watch(gateway, "/kv/default/?watch=1");
             for (int i = 0; i < 20; i++) {
@@ -49,7 +49,7 @@ class RestoredEtcdTest {
                 assertThat(listAs(gateway, "revoked")).isEqualTo(200);
             });
 
-            etcd.restore(folder.resolve("snapshot.db"));
+            etcd.cluster().restoreInPlace(folder.resolve("snapshot.db"));
 
             assertEventually(() -> {
                 assertThat(objects).anyMatch(line -> line.contains(GONE));

@@ -11,8 +11,8 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
-import io.leme.fixtures.FileTrees;
-import io.leme.fixtures.FreePorts;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -34,7 +34,7 @@ class RestoredStoreTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String ENDED = "the stream has ended";
 
-    private final String endpoint = "http://127.0.0.1:" + FreePorts.take();
+    private final String endpoint = "http://127.0.0.1:" + ServerPorts.next();
     private final List<String> objectEvents = new CopyOnWriteArrayList<>();
     private final List<String> keyEvents = new CopyOnWriteArrayList<>();
     private final List<Object> clientEvents = new CopyOnWriteArrayList<>();
@@ -52,7 +52,7 @@ class RestoredStoreTest {
         gateway = new ConfiguredGateway(folder.resolve("gateway"), endpoint);
         create("kept");
         store.close();
-        FileTrees.copy(folder.resolve("store"), folder.resolve("image"));
+        DataDirectory.copy(folder.resolve("store"), folder.resolve("image"));
         startStore("store");
         assertEventually(() -> assertThat(gateway.get(MAPS).statusCode()).isEqualTo(200));
 

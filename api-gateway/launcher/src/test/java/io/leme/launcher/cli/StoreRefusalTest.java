@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.leme.client.error.StoreException;
-import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
@@ -24,6 +23,7 @@ import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.store.StoreServer;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("server")
 @Timeout(120)
 class StoreRefusalTest {
-    private final String url = "https://127.0.0.1:" + FreePorts.take();
+    private final String url = "https://127.0.0.1:" + ServerPorts.next();
     private final KindSchemas schemas = GatewayServer.schemas();
     private Path missingTokens;
     private PkiDirectory folder;
@@ -66,7 +66,7 @@ class StoreRefusalTest {
                 ParsedFlags.up(
                         "--data-dir=" + temporary.resolve("data"),
                         "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
-                        "--peer-port=" + FreePorts.take());
+                        "--peer-port=" + ServerPorts.next());
 
         keys =
                 UpCertificates.prepare(

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.launcher.terminal.TestTerminal;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -24,9 +24,9 @@ final class TestMachine implements AutoCloseable {
     static final String SECRETS = "/api/v1/namespaces/default/secrets";
 
     final Path data;
-    final int gatewayPort = FreePorts.take();
-    final int clientPort = FreePorts.take();
-    final int peerPort = FreePorts.take();
+    final int gatewayPort = ServerPorts.next();
+    final int clientPort = ServerPorts.next();
+    final int peerPort = ServerPorts.next();
     private Closer running = new Closer();
 
     TestMachine(Path data) {

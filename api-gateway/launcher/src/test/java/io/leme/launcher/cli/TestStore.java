@@ -1,10 +1,10 @@
 package io.leme.launcher.cli;
 
 import io.leme.client.LemeClient;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -19,8 +19,8 @@ public final class TestStore implements AutoCloseable {
 
     /// @param folder its data directory
     public TestStore(Path folder, String... moreFlags) throws Exception {
-        String peer = "http://127.0.0.1:" + FreePorts.take();
-        String clients = "http://127.0.0.1:" + FreePorts.take();
+        String peer = "http://127.0.0.1:" + ServerPorts.next();
+        String clients = "http://127.0.0.1:" + ServerPorts.next();
         List<String> flags =
                 List.of(
                         "--name=test",

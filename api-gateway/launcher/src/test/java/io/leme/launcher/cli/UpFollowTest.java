@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.cli.StoreCommands;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.terminal.TestTerminal;
 import io.leme.store.archive.bucket.FolderBucket;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.cli.snapshot.SnapshotCommands;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -35,7 +35,7 @@ final class UpFollowTest {
 
     @Test
     void showsAndArchivesItsSourceThroughAnOutageAndANewSnapshot() throws Exception {
-        int port = FreePorts.take();
+        int port = ServerPorts.next();
         String follow = "--follow=127.0.0.1:" + port;
         Path data = folder.resolve("view");
         String archive = "--archive-url=" + folder.resolve("archive");

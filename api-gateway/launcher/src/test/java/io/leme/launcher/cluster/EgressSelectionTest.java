@@ -4,8 +4,6 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.EtcdProcess;
-import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -17,6 +15,8 @@ import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.EtcdProcess;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -241,7 +241,7 @@ class EgressSelectionTest {
     }
 
     private int port(String caller) {
-        return ports.computeIfAbsent(caller, _ -> FreePorts.take());
+        return ports.computeIfAbsent(caller, _ -> ServerPorts.next());
     }
 
     private String[] targets(String... callers) {

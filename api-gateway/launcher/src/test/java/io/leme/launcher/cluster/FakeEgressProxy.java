@@ -10,7 +10,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FreePorts;
 import io.leme.gateway.outbound.DialObserver;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.outbound.EgressSelectorFile;
@@ -19,6 +18,7 @@ import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -72,7 +72,7 @@ final class FakeEgressProxy implements AutoCloseable {
     private final Kind kind;
     private final PkiDirectory keys;
     private final Path socket;
-    private final int port = FreePorts.take();
+    private final int port = ServerPorts.next();
     private volatile Closer closer = new Closer();
 
     FakeEgressProxy(Kind kind, Path folder, PkiDirectory keys) throws Exception {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.LemeClient;
-import io.leme.fixtures.FreePorts;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.flag.SavedFlags;
@@ -12,6 +11,7 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.ClusterKeys;
+import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -136,7 +136,7 @@ class MachineRetryTest {
 
     private static LemeClient absentStore() {
         return LemeClient.builder()
-                .endpoints("http://127.0.0.1:" + FreePorts.take())
+                .endpoints("http://127.0.0.1:" + ServerPorts.next())
                 .requestTimeout(Duration.ofMillis(50))
                 .build();
     }

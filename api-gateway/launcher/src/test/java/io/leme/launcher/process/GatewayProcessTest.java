@@ -3,8 +3,8 @@ package io.leme.launcher.process;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.GatewayMain;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +28,7 @@ class GatewayProcessTest {
 
     @Test
     void whoWaitsForTheStoreSaysSoAndStopsWhenTold() throws Exception {
-        String store = "http://127.0.0.1:" + FreePorts.take();
+        String store = "http://127.0.0.1:" + ServerPorts.next();
         Process gateway = gateway("--store-endpoints=" + store);
         assertEventually(() -> assertThat(errors()).contains("The gateway listens on"));
         assertEventually(() -> assertThat(errors()).contains("Waiting for the store at " + store));
@@ -55,7 +55,7 @@ class GatewayProcessTest {
 
         Process gateway =
                 gateway(
-                        "--store-endpoints=https://127.0.0.1:" + FreePorts.take(),
+                        "--store-endpoints=https://127.0.0.1:" + ServerPorts.next(),
                         "--store-ca=" + rubbish);
 
         assertThat(gateway.waitFor()).isEqualTo(1);
@@ -73,7 +73,7 @@ class GatewayProcessTest {
                 JavaCommand.of(
                         GatewayMain.class,
                         "--data-dir=" + folder.resolve("data"),
-                        "--port=" + FreePorts.take());
+                        "--port=" + ServerPorts.next());
         command.addAll(List.of(arguments));
         Process process =
                 new ProcessBuilder(command)

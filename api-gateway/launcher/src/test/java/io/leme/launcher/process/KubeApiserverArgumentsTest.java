@@ -10,12 +10,12 @@ import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
-import io.leme.fixtures.EtcdProcess;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.GatewayMain;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.EtcdProcess;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class KubeApiserverArgumentsTest {
     @TempDir Path folder;
-    private final int port = FreePorts.take();
+    private final int port = ServerPorts.next();
     private Path certificates;
     private IdentityFiles admin;
     private EtcdProcess etcd;

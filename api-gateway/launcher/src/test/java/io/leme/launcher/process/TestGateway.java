@@ -7,8 +7,6 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.kubernetes.client.openapi.ApiClient;
 import io.kubernetes.client.util.ClientBuilder;
 import io.kubernetes.client.util.KubeConfig;
-import io.leme.fixtures.EtcdProcess;
-import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
@@ -25,6 +23,8 @@ import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.EtcdProcess;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -87,7 +87,7 @@ public final class TestGateway implements AutoCloseable {
 
     /// @param folder for everything; empty
     public static TestGateway start(Path folder) throws IOException {
-        return start(folder, FreePorts.take(), ApiSettings.STANDARD);
+        return start(folder, ServerPorts.next(), ApiSettings.STANDARD);
     }
 
     /// @param folder for everything; empty
@@ -188,7 +188,7 @@ public final class TestGateway implements AutoCloseable {
     /// @return completes when the gateway is ready
     CompletableFuture<Void> restartWithoutStore() throws InterruptedException {
         server.close();
-        etcd.close();
+        etcd.kill();
         return CompletableFuture.runAsync(() -> {
             try {
                 server = GatewayServer.start(settings);

@@ -4,7 +4,6 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.BackupMain;
 import io.leme.launcher.GatewayMain;
 import io.leme.launcher.LemeMain;
@@ -13,6 +12,7 @@ import io.leme.store.ImportMain;
 import io.leme.store.PromoteMain;
 import io.leme.store.SnapshotMain;
 import io.leme.store.StoreMain;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,7 +146,7 @@ final class TutorialShell implements AutoCloseable {
     }
 
     private int portFor(String shown) {
-        return ports.computeIfAbsent(shown, _ -> FreePorts.take());
+        return ports.computeIfAbsent(shown, _ -> ServerPorts.next());
     }
 
     private String launcher() {

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.NotifySocket;
 import io.leme.fixtures.Programs;
 import io.leme.launcher.LemeMain;
@@ -15,6 +14,7 @@ import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.UpCommand;
 import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,9 +40,9 @@ class UpTest {
     private final List<Process> started = new ArrayList<>();
     private final List<String> ports =
             List.of(
-                    "--gateway-port=" + FreePorts.take(),
-                    "--client-port=" + FreePorts.take(),
-                    "--peer-port=" + FreePorts.take());
+                    "--gateway-port=" + ServerPorts.next(),
+                    "--client-port=" + ServerPorts.next(),
+                    "--peer-port=" + ServerPorts.next());
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final PrintStream out = new PrintStream(printed, true, UTF_8);

@@ -9,9 +9,9 @@ import io.leme.client.concurrency.Session;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.RangeOptions;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.terminal.TestTerminal.Printed;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -171,7 +171,7 @@ class KvCommandsTest {
                 contexts: [{name: work, context: {cluster: work}}]
                 clusters: [{name: work, cluster: {server: 'https://127.0.0.1:%d'}}]
                 """
-                        .formatted(FreePorts.take()));
+                        .formatted(ServerPorts.next()));
         terminal.with("KUBECONFIG", "work").output("put colour red");
 
         for (String command : List.of("get", "log", "diff", "undo --dry-run")) {

@@ -4,11 +4,11 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -80,7 +80,8 @@ class StatusCommandTest {
         KeyFolders.open(data.resolve("pki"))
                 .identity("admin", CertificateProfile.client("leme-admin"));
         Files.writeString(
-                data.resolve("endpoints.properties"), "store=http://127.0.0.1:" + FreePorts.take());
+                data.resolve("endpoints.properties"),
+                "store=http://127.0.0.1:" + ServerPorts.next());
         Files.writeString(
                 Files.createDirectory(data.resolve("cluster")).resolve("client-urls"),
                 store.endpoint() + "\n");
@@ -97,7 +98,7 @@ class StatusCommandTest {
 
     private List<TestStore> threeMembers() throws Exception {
         List<String> peers =
-                Stream.generate(() -> "http://127.0.0.1:" + FreePorts.take()).limit(3).toList();
+                Stream.generate(() -> "http://127.0.0.1:" + ServerPorts.next()).limit(3).toList();
         List<TestStore> members = new ArrayList<>();
         try (var threads = Executors.newCachedThreadPool()) {
             for (var started :

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.leme.client.error.StoreException;
-import io.leme.fixtures.FreePorts;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -22,7 +22,7 @@ class StoreRetryTest {
         var keys = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
         var access =
                 new StoreAccess(
-                        List.of("https://127.0.0.1:" + FreePorts.take()),
+                        List.of("https://127.0.0.1:" + ServerPorts.next()),
                         Optional.of(keys.authorityCertificate()),
                         Optional.empty(),
                         StoreAccess.DEFAULT_PREFIX);

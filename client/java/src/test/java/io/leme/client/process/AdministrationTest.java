@@ -14,7 +14,7 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.maintenance.Member;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
-import io.leme.fixtures.EtcdProcess;
+import io.leme.testbed.cluster.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -27,7 +27,7 @@ import io.leme.client.lease.LeaseGrant;
 import io.leme.client.lease.LeaseKeepAlive;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
-import io.leme.fixtures.EtcdProcess;
+import io.leme.testbed.cluster.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import io.leme.client.LemeClient;
 import io.leme.client.SkippingClock;
 import io.leme.client.kv.DeleteOptions;
 import io.leme.client.kv.KeyRange;
-import io.leme.fixtures.EtcdProcess;
+import io.leme.testbed.cluster.EtcdProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
-import io.leme.fixtures.FreePorts;
 import io.leme.test.BuiltLeme;
 import io.leme.test.EnableLeme;
 import io.leme.test.Leme;
 import io.leme.test.fault.JupiterRun;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -91,7 +91,7 @@ class ReusableStoreTest {
 
         @Test
         void addsAMember() {
-            client.cluster().add(List.of("http://127.0.0.1:" + FreePorts.take()), true);
+            client.cluster().add(List.of("http://127.0.0.1:" + ServerPorts.next()), true);
         }
 
         @Test

@@ -33,7 +33,7 @@ public record MemberAddress(String name, URI clientUrl, URI peerUrl, URI adverti
                 "--data-dir=" + dataDirectory,
                 "--initial-advertise-peer-urls=" + advertisedPeerUrl,
                 "--initial-cluster=" + cluster,
-                "--initial-cluster-token=bench");
+                "--initial-cluster-token=testbed");
     }
 
     public List<String> listenerFlags() {

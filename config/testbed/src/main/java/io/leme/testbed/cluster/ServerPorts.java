@@ -6,6 +6,8 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Loopback ports for servers that start later, or start again.
@@ -39,6 +41,10 @@ public final class ServerPorts {
             }
         }
         throw noFreePort(block, block + BLOCK_SIZE);
+    }
+
+    public static List<Integer> next(int count) {
+        return Stream.generate(() -> next()).limit(count).toList();
     }
 
     private static ServerSocket reserveBlock() {

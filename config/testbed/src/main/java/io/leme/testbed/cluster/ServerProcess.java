@@ -19,12 +19,13 @@ public record ServerProcess(Process process, Path log) implements AutoCloseable 
 
     /// Starts a command, and appends its standard output and error output to `log`.
     public static ServerProcess start(List<String> command, Path log) throws IOException {
-        Process process =
-                new ProcessBuilder(command)
-                        .redirectErrorStream(true)
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
-                        .start();
-        return new ServerProcess(process, log);
+        return start(new ProcessBuilder(command), log);
+    }
+
+    public static ServerProcess start(ProcessBuilder command, Path log) throws IOException {
+        command.redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        return new ServerProcess(command.start(), log);
     }
 
     public boolean isAlive() {

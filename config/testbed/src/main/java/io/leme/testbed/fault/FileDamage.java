@@ -1,11 +1,11 @@
 package io.leme.testbed.fault;
 
-import com.google.protobuf.ByteString;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ public enum FileDamage {
     /// Where a file was damaged.
     ///
     /// @param evidence the bytes up to and including that place, as the damage has left them
-    public record Place(Path file, long offset, ByteString evidence) {
+    public record Place(Path file, long offset, String evidence) {
         /// Whether the damaged file is still in its place.
         public boolean remains() {
             return !evidence.isEmpty() && evidence.equals(bytesUpTo(file, offset));
@@ -116,14 +116,14 @@ public enum FileDamage {
         return used;
     }
 
-    private static ByteString bytesUpTo(Path file, long offset) {
+    private static String bytesUpTo(Path file, long offset) {
         long from = Math.max(0, offset - EVIDENCE_BYTES);
         var bytes = ByteBuffer.allocate((int) (offset + 1 - from));
         try (var channel = FileChannel.open(file)) {
             var _ = channel.read(bytes, from);
-            return ByteString.copyFrom(bytes.flip());
+            return StandardCharsets.ISO_8859_1.decode(bytes.flip()).toString();
         } catch (NoSuchFileException _) {
-            return ByteString.EMPTY;
+            return "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -3,7 +3,7 @@ package io.leme.store.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.SourceTree;
-import io.leme.store.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,8 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.leme.common.pem.PemFile;
-import io.leme.store.TestCertificates;
-import io.leme.store.TestCertificates.Identity;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;

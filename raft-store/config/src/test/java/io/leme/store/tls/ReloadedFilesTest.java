@@ -3,8 +3,8 @@ package io.leme.store.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.pem.PemFile;
-import io.leme.store.TestCertificates;
-import io.leme.store.TestCertificates.Identity;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,6 @@ package io.leme.store.ratis;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.LoadAdjustedClock;
 import io.leme.fixtures.Promised;
 import io.leme.store.base.ManualTicker;
@@ -20,6 +19,7 @@ import io.leme.store.ratis.config.RatisSettings.Timing;
 import io.leme.store.ratis.fixture.LinesState;
 import io.leme.store.ratis.fixture.Relay;
 import io.leme.store.ratis.log.Directories;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -74,7 +74,7 @@ public final class Cluster implements AutoCloseable {
         this.founders = founders;
         this.retention = retention;
         this.tls = tls;
-        ports = FreePorts.take(size + 1).stream().mapToInt(Integer::intValue).toArray();
+        ports = ServerPorts.next(size + 1).stream().mapToInt(Integer::intValue).toArray();
     }
 
     public static Cluster start(Path root, int size) {
@@ -385,14 +385,7 @@ public final class Cluster implements AutoCloseable {
             nodes.values().forEach(node -> Campaign.resign(node.division()));
         }
         List.copyOf(nodes.values()).parallelStream().forEach(Node::close);
-        relays.values()
-                .forEach(relay -> {
-                    try {
-                        relay.close();
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                });
+        relays.values().forEach(Relay::close);
     }
 
     Relay relay(int from, int to) {

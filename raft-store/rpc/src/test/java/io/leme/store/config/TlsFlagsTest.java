@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.leme.common.pem.PemFile;
-import io.leme.store.TestCertificates;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.store.config.PortTlsSettings.Parameters;
 import io.leme.store.rpc.call.CommonName;
 import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.SelfSignedCertificate;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

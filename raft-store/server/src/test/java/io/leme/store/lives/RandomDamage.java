@@ -1,13 +1,10 @@
 package io.leme.store.lives;
 
-import io.leme.store.storage.FileDamage;
+import io.leme.testbed.fault.FileDamage;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -70,24 +67,13 @@ record RandomDamage(FileDamage kind, String glob, double which, double where) {
     }
 
     private String applyTo(Path path) throws IOException {
-        byte[] bytes = Files.readAllBytes(path);
-        int used = bytes.length;
-        while (used > 0 && bytes[used - 1] == 0) {
-            used--;
-        }
+        int used = FileDamage.usedBytes(path);
         if (used == 0) {
             return "nothing";
         }
         int bit = (int) (where * used * Byte.SIZE);
         int at = bit / Byte.SIZE;
-        bytes[at] ^= (byte) (1 << (bit % Byte.SIZE));
-        try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
-            switch (kind) {
-                case FLIPPED -> file.write(ByteBuffer.wrap(bytes, at, 1), at);
-                case CUT -> file.truncate(at);
-                case MISSING -> Files.delete(path);
-            }
-        }
+        var _ = kind.applyAt(path, at, bit % Byte.SIZE);
         return "%s %s at byte %d of %d".formatted(path.getFileName(), kind, at, used);
     }
 }

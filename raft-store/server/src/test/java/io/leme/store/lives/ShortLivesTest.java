@@ -2,8 +2,8 @@ package io.leme.store.lives;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.store.MemoryDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -38,7 +38,7 @@ class ShortLivesTest {
         try (var directory = MemoryDirectory.create();
                 var threads = Executors.newFixedThreadPool(AT_ONCE)) {
             for (int i = 0; i < AT_ONCE; i++) {
-                List<Integer> ports = FreePorts.take(Life.MAX_MEMBERS);
+                List<Integer> ports = ServerPorts.next(Life.MAX_MEMBERS);
                 threads.execute(() -> runLives(directory.data(), ports));
             }
         }

@@ -11,10 +11,13 @@ import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettingsFixture;
-import io.leme.store.ratis.fixture.Certificates;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.ratis.transport.PeerEventLoop;
+import io.leme.store.tls.ClientCertificateRules;
+import io.leme.store.tls.ReloadingKeyManager;
+import io.leme.store.tls.RestrictedTrustManager;
+import io.leme.testbed.cluster.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +34,7 @@ class PeerTlsTest {
 
     @Test
     void membersThatShowCertificatesReplicateAndForward() throws IOException {
-        PeerTls tls = Certificates.make(directory.resolve("certificates")).tls();
+        PeerTls tls = tls(authority("own"), "EC");
         try (Cluster cluster = Cluster.start(directory, 3, Retention.DEFAULT, Optional.of(tls))) {
             Cluster.Node follower = cluster.follower();
 
@@ -44,7 +47,7 @@ class PeerTlsTest {
 
     @Test
     void membersWithEd25519KeysReplicate() throws IOException {
-        PeerTls tls = Certificates.make(directory.resolve("certificates"), "Ed25519").tls();
+        PeerTls tls = tls(authority("own"), "Ed25519");
         try (Cluster cluster = Cluster.start(directory, 2, Retention.DEFAULT, Optional.of(tls))) {
             assertThat(get(cluster.leader().submit("a"))).isEqualTo(new Outcome.Committed());
         }
@@ -52,9 +55,9 @@ class PeerTlsTest {
 
     @Test
     void aPeerWithACertificateOfAnotherAuthorityIsRefused() throws IOException {
-        Certificates.Made made = Certificates.make(directory.resolve("certificates"));
-        PeerTls tls = made.tls();
-        PeerTls mixed = Certificates.make(directory.resolve("others")).tlsTrusting(made);
+        PeerTls tls = tls(authority("own"), "EC");
+        PeerTls other = tls(authority("other"), "EC");
+        PeerTls mixed = new PeerTls(other.keys(), tls.trust(), tls.protocols(), List.of(), false);
         PeerTls old = new PeerTls(tls.keys(), tls.trust(), List.of("TLSv1.2"), List.of(), false);
         try (Cluster cluster = Cluster.start(directory, 1, Retention.DEFAULT, Optional.of(tls))) {
             cluster.leader();
@@ -68,7 +71,7 @@ class PeerTlsTest {
 
     @Test
     void aPeerWithoutTlsIsNotCalledWhereTlsIsRequired() throws IOException {
-        PeerTls tls = Certificates.make(directory.resolve("certificates")).tls();
+        PeerTls tls = tls(authority("own"), "EC");
         PeerTls required = new PeerTls(tls.keys(), tls.trust(), tls.protocols(), List.of(), true);
         try (Cluster cluster = Cluster.start(directory, 1)) {
             cluster.leader();
@@ -76,6 +79,20 @@ class PeerTlsTest {
             assertThat(reaches(cluster, Optional.of(tls))).isTrue();
             assertThat(reaches(cluster, Optional.of(required))).isFalse();
         }
+    }
+
+    private TestCertificates authority(String name) {
+        return new TestCertificates(directory.resolve(name));
+    }
+
+    private static PeerTls tls(TestCertificates authority, String algorithm) throws IOException {
+        TestCertificates.Identity peer = authority.issue("peer", "peer", algorithm);
+        return new PeerTls(
+                new ReloadingKeyManager(peer.certificate(), peer.key()),
+                RestrictedTrustManager.of(authority.authority(), ClientCertificateRules.NONE),
+                List.of("TLSv1.3"),
+                List.of(),
+                false);
     }
 
     private static boolean reaches(Cluster cluster, Optional<PeerTls> tls) throws IOException {

@@ -6,8 +6,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.config.MemberDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +24,7 @@ class ClusterBootstrapTest {
                 var moved = new InProcessMember(directory, "a")) {
             MemberDirectory.claim(first.settings()).close();
             String itself = "--initial-cluster=a=" + moved.peerUrl;
-            String other = "http://127.0.0.1:" + FreePorts.take();
+            String other = "http://127.0.0.1:" + ServerPorts.next();
 
             var _ = ClusterBootstrap.resolve(moved.settings(itself));
             var _ = ClusterBootstrap.resolve(moved.settings(itself + ",b=" + other));

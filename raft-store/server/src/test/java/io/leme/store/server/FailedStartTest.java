@@ -3,7 +3,7 @@ package io.leme.store.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.fixtures.FreePorts;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class FailedStartTest {
                     "--initial-cluster=a="
                             + member.peerUrl
                             + ",b=http://127.0.0.1:"
-                            + FreePorts.take();
+                            + ServerPorts.next();
 
             assertThatThrownBy(() -> member.start(wal, cluster, twice(member)))
                     .hasMessageContaining("cannot listen for peers");

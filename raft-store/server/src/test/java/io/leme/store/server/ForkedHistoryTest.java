@@ -13,10 +13,10 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
-import io.leme.fixtures.FileTrees;
 import io.leme.store.base.DamagedDataException;
 import io.leme.store.server.repair.DamageJournal;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.testbed.cluster.DataDirectory;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -75,8 +75,8 @@ class ForkedHistoryTest {
     void aMemberWithANewerImageThanTheOthersServesNothing() throws Exception {
         assertThat(List.of(keys(b), keys(c))).containsOnly(List.of("old"));
         stop();
-        FileTrees.copy(b.directory, directory.resolve("b.image"));
-        FileTrees.copy(c.directory, directory.resolve("c.image"));
+        DataDirectory.copy(b.directory, directory.resolve("b.image"));
+        DataDirectory.copy(c.directory, directory.resolve("c.image"));
         start(a, b, c);
         a.put("lost");
         stop();

@@ -9,11 +9,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.consensus.Health.Part;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.Member;
@@ -45,7 +45,7 @@ final class InProcessMember implements AutoCloseable {
     private ManagedChannel channel;
 
     InProcessMember(Path parent, String name) {
-        this(parent, name, FreePorts.take());
+        this(parent, name, ServerPorts.next());
     }
 
     InProcessMember(Path parent, String name, int peerPort) {

@@ -3,8 +3,8 @@ package io.leme.store.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.leme.fixtures.FreePorts;
-import io.leme.store.TestCertificates;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
 import io.leme.wire.rpc.Member;
 import io.leme.wire.rpc.MemberAddRequest;
 import io.leme.wire.rpc.MemberUpdateRequest;
@@ -122,7 +122,7 @@ class MovedMemberTest {
     }
 
     private static String url(String scheme) {
-        return scheme + "://127.0.0.1:" + FreePorts.take();
+        return scheme + "://127.0.0.1:" + ServerPorts.next();
     }
 
     private static String[] at(String url, String... more) {

@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.consensus.Lineage;
 import io.leme.store.ratis.append.RatisLog;
 import io.leme.store.ratis.checkpoint.RepairSource;
@@ -18,6 +17,7 @@ import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.ratis.peer.PeerUnreachableException;
 import io.leme.store.ratis.transport.Inbox;
 import io.leme.store.ratis.transport.PeerEventLoop;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
@@ -195,7 +195,7 @@ class OddVotersClusterTest {
     }
 
     private InProcessMember member(String name) {
-        return member(name, FreePorts.take());
+        return member(name, ServerPorts.next());
     }
 
     private InProcessMember member(String name, int peerPort) {
@@ -222,7 +222,7 @@ class OddVotersClusterTest {
 
     private static String initialCluster(InProcessMember self, InProcessMember known) {
         return "--initial-cluster=gone=http://127.0.0.1:%d,any=%s,%s=%s"
-                .formatted(FreePorts.take(), known.peerUrl, self.name, self.peerUrl);
+                .formatted(ServerPorts.next(), known.peerUrl, self.name, self.peerUrl);
     }
 
     private static void removeItself(InProcessMember member) throws Exception {

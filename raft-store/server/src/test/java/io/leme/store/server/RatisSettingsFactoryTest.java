@@ -3,10 +3,10 @@ package io.leme.store.server;
 import static io.leme.store.config.SettingsFixture.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.TestCertificates;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.ratis.config.RatisSettings;
+import io.leme.testbed.cluster.TestCertificates;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.fixtures.Eventually;
 import io.leme.store.consensus.Health.Part;
-import io.leme.store.storage.FileDamage;
+import io.leme.testbed.fault.FileDamage;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MemberAddRequest;
 import io.leme.wire.rpc.MoveLeaderRequest;

@@ -9,7 +9,7 @@ import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Kv;
 import io.leme.client.kv.Txn;
-import io.leme.fixtures.EtcdProcess;
+import io.leme.testbed.cluster.EtcdProcess;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;

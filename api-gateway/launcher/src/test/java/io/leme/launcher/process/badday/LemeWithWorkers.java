@@ -3,15 +3,15 @@ package io.leme.launcher.process.badday;
 import static io.leme.fixtures.Eventually.eventually;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
-import io.leme.launcher.process.LemeProcess;
+import io.leme.launcher.process.LoggedProcess;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiTransport;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,10 +28,11 @@ record LemeWithWorkers(ApiTransport api) implements StoryCluster {
                         "--disable-force-detach-on-timeout",
                         "--bind-address=127.0.0.1",
                         "--data-dir=" + folder.resolve("data"),
-                        "--secure-port=" + FreePorts.take(),
-                        "--client-port=" + FreePorts.take(),
-                        "--peer-port=" + FreePorts.take());
-        closer.add(new LemeProcess(new ProcessBuilder(command), folder)).awaitLog("Leme is ready");
+                        "--secure-port=" + ServerPorts.next(),
+                        "--client-port=" + ServerPorts.next(),
+                        "--peer-port=" + ServerPorts.next());
+        closer.add(new LoggedProcess(new ProcessBuilder(command), folder))
+                .awaitLog("Leme is ready");
         String kubeconfig = Files.readString(folder.resolve("data/kubeconfig"));
         var leme = new LemeWithWorkers(new HttpApiTransport(closer.add(RawClient.of(kubeconfig))));
         // The add-ons would put pods on the nodes of the stories.

@@ -4,10 +4,8 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.EtcdProcess;
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.Programs;
-import io.leme.launcher.process.LemeProcess;
+import io.leme.launcher.process.LoggedProcess;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.machinery.apiclient.ApiTransport;
@@ -15,6 +13,8 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.EtcdProcess;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,9 +27,9 @@ final class RealKubernetes implements StoryCluster {
     private final Path folder;
     private final Closer closer;
     private final PkiDirectory keys;
-    private final int port = FreePorts.take();
+    private final int port = ServerPorts.next();
     private final HttpApiTransport api;
-    private @Nullable LemeProcess controllers;
+    private @Nullable LoggedProcess controllers;
 
     /// Skips the calling test unless the programs are installed.
     RealKubernetes(Path folder, Closer closer) throws Exception {
@@ -115,8 +115,9 @@ final class RealKubernetes implements StoryCluster {
                 "--config=" + Files.writeString(folder.resolve("scheduler.yaml"), config));
     }
 
-    private LemeProcess start(String... command) throws IOException {
-        return closer.add(new LemeProcess(new ProcessBuilder(command), folder.resolve(command[0])));
+    private LoggedProcess start(String... command) throws IOException {
+        return closer.add(
+                new LoggedProcess(new ProcessBuilder(command), folder.resolve(command[0])));
     }
 
     private Path kubeconfig(String user) throws IOException {

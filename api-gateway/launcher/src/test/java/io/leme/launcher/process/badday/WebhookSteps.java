@@ -3,19 +3,19 @@ package io.leme.launcher.process.badday;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.Promised;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.testbed.cluster.ServerPorts;
 
 /// The steps by which a webhook goes down and recovers. It refuses one kind of request in the
 /// story, but only those of the control plane.
 record WebhookSteps(StoryObjects objects, StepChoice choice) {
     /// Reserved, so that nothing listens on it.
-    private static final int CLOSED_PORT = FreePorts.take();
+    private static final int CLOSED_PORT = ServerPorts.next();
 
     /// The webhook refuses anyone's deletion of this, which shows that it is in force.
     private static final String PROBE = "probe";

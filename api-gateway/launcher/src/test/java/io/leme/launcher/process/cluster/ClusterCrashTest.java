@@ -19,13 +19,13 @@ import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
 import io.leme.launcher.process.KeyFolders;
-import io.leme.launcher.process.LemeProcess;
+import io.leme.launcher.process.LoggedProcess;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.machinery.meta.BundledText;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,9 +75,9 @@ class ClusterCrashTest {
 
     @TempDir Path folder;
 
-    private final int storePort = FreePorts.take();
+    private final int storePort = ServerPorts.next();
 
-    private LemeProcess server;
+    private LoggedProcess server;
     private KubernetesClient client;
     private LemeClient store;
 
@@ -211,7 +211,7 @@ class ClusterCrashTest {
                                 "--gateway-port=0",
                                 "--peer-port=0",
                                 "--client-port=" + storePort));
-        server = new LemeProcess(builder, folder);
+        server = new LoggedProcess(builder, folder);
         server.awaitLog("Stop with Ctrl-C.");
         client =
                 new KubernetesClientBuilder()

@@ -7,9 +7,10 @@ import io.leme.launcher.LemeMain;
 import io.leme.launcher.process.JavaCommand;
 import io.leme.launcher.process.Kubectl;
 import io.leme.launcher.process.KubectlStory;
-import io.leme.launcher.process.LemeProcess;
+import io.leme.launcher.process.LoggedProcess;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.launcher.process.Transcript;
+import io.leme.testbed.cluster.ServerProcess;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -24,11 +25,11 @@ final class UpWithNodes implements AutoCloseable {
             List.of("kube-controller-manager", "kube-scheduler");
 
     private final Path folder;
-    private final LemeProcess leme;
+    private final LoggedProcess leme;
     private final Kubectl kubectl;
-    private final List<Process> real = new ArrayList<>();
+    private final List<ServerProcess> real = new ArrayList<>();
 
-    private UpWithNodes(Path folder, LemeProcess leme) {
+    private UpWithNodes(Path folder, LoggedProcess leme) {
         this.folder = folder;
         this.leme = leme;
         this.kubectl = client(System.getProperty("leme.kubectl", "kubectl"));
@@ -46,7 +47,8 @@ final class UpWithNodes implements AutoCloseable {
                         "--client-port=0",
                         "--peer-port=0");
         SharedKeys.in(folder.resolve("data/pki"));
-        var cluster = new UpWithNodes(folder, new LemeProcess(new ProcessBuilder(command), folder));
+        var cluster =
+                new UpWithNodes(folder, new LoggedProcess(new ProcessBuilder(command), folder));
         try {
             cluster.leme.awaitLog("Stop with Ctrl-C.");
             Files.copy(folder.resolve("data/kubeconfig"), folder.resolve("kubeconfig"));
@@ -98,7 +100,7 @@ final class UpWithNodes implements AutoCloseable {
 
     /// Returns when the leases have expired, and the built-in components work again.
     void killRealComponents() {
-        real.forEach(UpWithNodes::kill);
+        real.forEach(ServerProcess::kill);
         REAL_COMPONENTS.forEach(name -> leme.awaitLog("The built-in " + name + " takes over"));
     }
 
@@ -114,20 +116,12 @@ final class UpWithNodes implements AutoCloseable {
         List<String> command = new ArrayList<>(List.of(program, "--secure-port=0"));
         command.add("--kubeconfig=" + folder.resolve("data/kubeconfig"));
         command.addAll(List.of(flags));
-        real.add(logged(command, folder.resolve(program + ".log")).start());
-    }
-
-    private static ProcessBuilder logged(List<String> command, Path log) {
-        return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
-    }
-
-    private static void kill(Process process) {
-        process.destroyForcibly().onExit().join();
+        real.add(ServerProcess.start(command, folder.resolve(program + ".log")));
     }
 
     @Override
     public void close() {
-        real.forEach(UpWithNodes::kill);
+        real.forEach(ServerProcess::kill);
         leme.kill();
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.launcher.process.etcd;
 
 import io.grpc.Metadata;
-import io.leme.fixtures.EtcdProcess;
 import io.leme.fixtures.Programs;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
@@ -12,6 +11,7 @@ import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Transport;
 import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.EtcdProcess;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;

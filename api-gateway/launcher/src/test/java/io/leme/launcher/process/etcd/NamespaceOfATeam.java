@@ -4,9 +4,9 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.cli.InProcessCluster;
 import io.leme.launcher.process.RawClient;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 
@@ -14,7 +14,7 @@ import java.nio.file.Path;
 final class NamespaceOfATeam implements AutoCloseable {
     static final String NAME = "team";
 
-    private final int storePort = FreePorts.take();
+    private final int storePort = ServerPorts.next();
     private final Path data;
     private final InProcessCluster cluster;
     private final String token;

@@ -12,12 +12,12 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
 import io.leme.client.maintenance.MemberStatus;
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.Promised;
 import io.leme.fixtures.ServerJvm;
 import io.leme.launcher.cli.TestStore;
-import io.leme.launcher.process.LemeProcess;
 import io.leme.launcher.process.LinkedRelease;
+import io.leme.launcher.process.LoggedProcess;
+import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -61,7 +61,7 @@ class FailoverStoryTest {
 
     @Test
     void threeMembersLoseTheirLeaderAndNoAcknowledgedWrite(@TempDir Path folder) throws Exception {
-        LemeProcess doomed = start(folder);
+        LoggedProcess doomed = start(folder);
         LemeClient client = clientOf(urls);
         LemeClient first = clientOf(urls.subList(0, 1));
         var _ = makeLeader(first, client);
@@ -152,13 +152,13 @@ class FailoverStoryTest {
     }
 
     /// @return the process of the first member
-    private LemeProcess start(Path folder) throws Exception {
+    private LoggedProcess start(Path folder) throws Exception {
         Path release = LinkedRelease.make(folder.resolve("release"));
         var command = new ProcessBuilder(release.resolve("bin/leme").toString(), "store");
         command.command().addAll(flags(0, folder));
         command.environment().keySet().retainAll(List.of("PATH", "LANG", "LC_ALL"));
         command.environment().put("LEME_JAVA_OPTS", String.join(" ", ServerJvm.OPTIONS));
-        LemeProcess first = closer.add(new LemeProcess(command, folder));
+        LoggedProcess first = closer.add(new LoggedProcess(command, folder));
         for (int member = 1; member < urls.size(); member++) {
             closer.add(TestStore.startMember(flags(member, folder)));
         }
@@ -182,6 +182,6 @@ class FailoverStoryTest {
     }
 
     private static String freeUrl() {
-        return "http://127.0.0.1:" + FreePorts.take();
+        return "http://127.0.0.1:" + ServerPorts.next();
     }
 }

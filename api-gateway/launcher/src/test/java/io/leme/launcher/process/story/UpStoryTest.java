@@ -10,10 +10,10 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.watch.WatchEvent;
 import io.leme.common.lifecycle.Closer;
-import io.leme.fixtures.FreePorts;
 import io.leme.launcher.cli.InProcessCluster;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
+import io.leme.testbed.cluster.ServerPorts;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -36,9 +36,9 @@ class UpStoryTest {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String DATA = "\"data\":{\"text\":\"hello\"}";
     private static final Duration BOUND = Duration.ofMinutes(4);
-    private static final int GATEWAY_PORT = FreePorts.take();
-    private static final int CLIENT_PORT = FreePorts.take();
-    private static final int PEER_PORT = FreePorts.take();
+    private static final int GATEWAY_PORT = ServerPorts.next();
+    private static final int CLIENT_PORT = ServerPorts.next();
+    private static final int PEER_PORT = ServerPorts.next();
     @AutoClose private static final Closer CLOSER = new Closer();
 
     @TempDir static Path data;

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.leme.client.fake.Certificates;
+import io.leme.testbed.cluster.TestCertificates;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class PemContentTest {
 
     @Test
     void aKeyAndItsCertificateMayShareAFile() throws IOException {
-        Certificates.Identity own = new Certificates(folder, "authority").issue("own", "own");
+        TestCertificates.Identity own = new TestCertificates(folder).issue("own");
         String key = Files.readString(own.key());
         String certificate = Files.readString(own.certificate());
 

@@ -18,7 +18,7 @@ import io.leme.client.config.Endpoint;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.Timing;
 import io.leme.client.config.TlsMaterial;
-import io.leme.client.fake.Certificates;
+import io.leme.testbed.cluster.TestCertificates;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
@@ -48,12 +48,12 @@ final class ReloadingTlsCredentialsTest {
 
     private final AtomicReference<String> shown = new AtomicReference<>();
     private final ManualTimer timer = new ManualTimer();
-    private Certificates authority;
+    private TestCertificates authority;
     private Server server;
 
     @BeforeEach
     void start() throws IOException {
-        authority = new Certificates(folder, "authority");
+        authority = new TestCertificates(folder);
         server = server(authority, authority.authority(), shown);
     }
 
@@ -65,24 +65,24 @@ final class ReloadingTlsCredentialsTest {
 
     @Test
     void theNextCallShowsANewCertificateOnceItMatchesTheKey() throws IOException {
-        Certificates.Identity own = authority.issue("client", "before");
-        Certificates.Identity next = authority.issue("next", "after");
+        TestCertificates.Identity own = authority.issue("client", "before");
+        TestCertificates.Identity next = authority.issue("next", "after");
         try (EndpointPool pool = pool(authority.authority(), own)) {
             Files.copy(next.key(), own.key(), StandardCopyOption.REPLACE_EXISTING);
             timer.tasks.forEach(Runnable::run);
             assertThat(connects(pool)).isTrue();
-            assertThat(shown).hasValue("CN=before");
+            assertThat(shown).hasValue("O=test,CN=before");
 
             Files.copy(next.certificate(), own.certificate(), StandardCopyOption.REPLACE_EXISTING);
             timer.tasks.forEach(Runnable::run);
-            eventually(() -> connects(pool) && shown.get().equals("CN=after"));
+            eventually(() -> connects(pool) && shown.get().equals("O=test,CN=after"));
         }
     }
 
     @Test
     void anAuthorityThatIsAddedToTheFileIsTrusted() throws IOException {
         Path trusted =
-                new Certificates(Files.createDirectory(folder.resolve("old")), "old").authority();
+                new TestCertificates(Files.createDirectory(folder.resolve("old"))).authority();
         try (EndpointPool pool = pool(trusted, authority.issue("client", "client"))) {
             assertThat(connects(pool)).isFalse();
 
@@ -95,8 +95,7 @@ final class ReloadingTlsCredentialsTest {
 
     @Test
     void aFileThatIsCutOffDropsNoAuthority() throws IOException {
-        Path other =
-                new Certificates(Files.createDirectory(folder.resolve("new")), "new").authority();
+        Path other = new TestCertificates(Files.createDirectory(folder.resolve("new"))).authority();
         Path trusted = authority.authority();
         try (EndpointPool pool = pool(trusted, authority.issue("client", "client"))) {
             Files.writeString(
@@ -107,7 +106,7 @@ final class ReloadingTlsCredentialsTest {
         }
     }
 
-    private EndpointPool pool(Path trusted, Certificates.Identity own) {
+    private EndpointPool pool(Path trusted, TestCertificates.Identity own) {
         var settings =
                 new ClientSettings(
                         List.of(Endpoint.parse("https://127.0.0.1:" + server.getPort())),
@@ -138,9 +137,9 @@ final class ReloadingTlsCredentialsTest {
     }
 
     private static Server server(
-            Certificates authority, Path trusted, AtomicReference<String> shown)
+            TestCertificates authority, Path trusted, AtomicReference<String> shown)
             throws IOException {
-        Certificates.Identity own = authority.issue("server", "server");
+        TestCertificates.Identity own = authority.issue("server", "server");
         return NettyServerBuilder.forAddress(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         TlsServerCredentials.newBuilder()

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.Programs;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -37,7 +37,7 @@ public final class SeaweedServer implements AutoCloseable {
     public SeaweedServer(Path directory) throws IOException {
         Programs.require("weed");
         System.setProperty("aws.disableEc2Metadata", "true");
-        ports = FreePorts.take(2 * SERVICES.size());
+        ports = ServerPorts.next(2 * SERVICES.size());
         port = ports.getFirst();
         log = directory.resolve("weed.log");
         var builder =

@@ -1,10 +1,10 @@
 package io.leme.store.archive.restore;
 
+import io.leme.testbed.fault.FileDamage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Arrays;
 
 /// What may happen to a piece in a folder.
 enum Damage {
@@ -22,14 +22,11 @@ enum Damage {
 
     /// @param other a sound piece
     void strike(Path piece, Path other) throws IOException {
-        byte[] bytes = Files.readAllBytes(piece);
+        long size = Files.size(piece);
         switch (this) {
-            case FLIPPED_BIT -> {
-                bytes[bytes.length - 40] ^= 1;
-                Files.write(piece, bytes);
-            }
-            case TRUNCATED -> Files.write(piece, Arrays.copyOf(bytes, bytes.length - 1));
-            case EMPTIED -> Files.write(piece, new byte[0]);
+            case FLIPPED_BIT -> FileDamage.FLIPPED.applyAt(piece, size - 40, 0);
+            case TRUNCATED -> FileDamage.CUT.applyAt(piece, size - 1, 0);
+            case EMPTIED -> FileDamage.CUT.applyAt(piece, 0, 0);
             case SWAPPED -> Files.copy(other, piece, StandardCopyOption.REPLACE_EXISTING);
             case REMOVED -> Files.delete(piece);
         }

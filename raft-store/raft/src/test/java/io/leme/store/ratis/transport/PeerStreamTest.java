@@ -3,9 +3,9 @@ package io.leme.store.ratis.transport;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.fixtures.FreePorts;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -178,7 +178,7 @@ class PeerStreamTest {
     @Test
     void aStreamWithoutAConnectionHasSentNothing() {
         PeerStream stream =
-                loopback.linkTo(new Address("127.0.0.1", FreePorts.take())).open("/a/b", replies);
+                loopback.linkTo(new Address("127.0.0.1", ServerPorts.next())).open("/a/b", replies);
         stream.send(OutboundMessage.of(bytes("a")));
         assertThat(replies.awaitEnd()).startsWith("UNAVAILABLE").contains("refused");
         assertThat(stream.wasOpened()).isFalse();

@@ -121,15 +121,7 @@ class ImportTest {
     }
 
     private static Tool load(Path file, MemberSettings member) {
-        return Tool.leme(
-                "ImportMain",
-                "etcd-snapshot",
-                file.toString(),
-                "--name=" + member.name(),
-                "--data-dir=" + member.directory(),
-                "--initial-cluster=" + member.initialCluster(),
-                "--initial-cluster-token=conformance",
-                "--initial-advertise-peer-urls=http://127.0.0.1:" + member.peerPort());
+        return Tool.leme("ImportMain", member.identityAfter("etcd-snapshot", file.toString()));
     }
 
     private Path cutShort(Path file) throws Exception {

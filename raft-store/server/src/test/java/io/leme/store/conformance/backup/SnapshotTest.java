@@ -83,16 +83,8 @@ class SnapshotTest {
             Member etcd = places.member(0);
             MemberSettings member = etcd.settings();
             // From etcd 3.6 on, only etcdutl restores.
-            Tool.run(
-                            Programs.find("etcdutl").orElse("etcdctl"),
-                            "snapshot",
-                            "restore",
-                            file.toString(),
-                            "--name=" + member.name(),
-                            "--data-dir=" + member.directory(),
-                            "--initial-cluster=" + member.initialCluster(),
-                            "--initial-advertise-peer-urls=" + peerUrl(member))
-                    .orFail();
+            String tool = Programs.find("etcdutl").orElse("etcdctl");
+            Tool.run(member.identityAfter(tool, "snapshot", "restore", file.toString())).orFail();
             etcd.start();
             etcd.awaitReady();
             Content content = new Content(etcd);
@@ -108,15 +100,8 @@ class SnapshotTest {
     private static Tool restore(Path file, MemberSettings member) {
         return Tool.leme(
                 "SnapshotMain",
-                "restore",
-                file.toString(),
-                "--name=" + member.name(),
-                "--data-dir=" + member.directory(),
-                "--initial-cluster=" + member.initialCluster(),
-                "--initial-cluster-token=conformance",
-                "--initial-advertise-peer-urls=" + peerUrl(member),
-                "--bump-revision=" + BUMP,
-                "--mark-compacted");
+                member.identityAfter(
+                        "restore", file.toString(), "--bump-revision=" + BUMP, "--mark-compacted"));
     }
 
     /// Hash, revision, keys and size.
@@ -126,7 +111,10 @@ class SnapshotTest {
 
     /// A member that starts with nothing has to fetch what was there before its leader's log.
     private static void grows(Member first, Member place, Content content) {
-        var request = MemberAddRequest.newBuilder().addPeerURLs(peerUrl(place.settings())).build();
+        var request =
+                MemberAddRequest.newBuilder()
+                        .addPeerURLs(place.settings().advertisedPeerUrl())
+                        .build();
         Eventually.eventually(
                 "a member is added",
                 () -> first.client().call(ClusterGrpc.getMemberAddMethod(), request).isGiven());
@@ -156,20 +144,6 @@ class SnapshotTest {
 
     /// The only member of its cluster.
     private static MemberSettings alone(Member place) {
-        MemberSettings all = place.settings();
-        return new MemberSettings(
-                all.name(),
-                all.clientPort(),
-                all.peerPort(),
-                all.directory(),
-                all.log(),
-                all.name() + "=" + peerUrl(all),
-                all.transport(),
-                all.virtualMachine(),
-                all.flags());
-    }
-
-    private static String peerUrl(MemberSettings member) {
-        return "http://127.0.0.1:" + member.peerPort();
+        return place.settings().withFounders(List.of(place.settings().address()));
     }
 }

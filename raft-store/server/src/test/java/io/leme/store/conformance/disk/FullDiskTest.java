@@ -8,12 +8,14 @@ import static io.leme.store.conformance.process.Space.putLarge;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.leme.fixtures.Eventually;
+import io.leme.fixtures.Programs;
 import io.leme.fixtures.Promised;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.Ticker;
@@ -29,6 +31,7 @@ import io.leme.store.storage.Table;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.storage.space.FreeSpace;
+import io.leme.testbed.cluster.DiskImage;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
@@ -48,6 +51,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
 class FullDiskTest {
@@ -56,9 +60,11 @@ class FullDiskTest {
     /// The times of the health checks grow with the members' election timeout.
     private static final int ELECTION_SECONDS = 3;
 
+    @TempDir private Path images;
+
     @Test
     void aMemberStartsOnAFullDiskAndLetsItsUserMakeRoom() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(128);
+        try (DiskImage disk = smallDisk();
                 Cluster places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "full-disk");
                 Member member =
                         new Member(
@@ -96,7 +102,7 @@ class FullDiskTest {
 
     @Test
     void aMinorityWithAFullDiskStepsAsideAndStopsNoWrites() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(128);
+        try (DiskImage disk = smallDisk();
                 Cluster cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 3), "one-full");
                 Member full =
                         new Member(
@@ -152,7 +158,7 @@ class FullDiskTest {
 
     @Test
     void aDefragmentationThatDoesNotFitLeavesRoomForTheLog() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(128);
+        try (DiskImage disk = smallDisk();
                 RocksBackend state = RocksBackend.open(disk.root().resolve("state"))) {
             // Two overlapping files of 36 MB each, whose merged copy does not fit beside them.
             writeOverlappingFiles(state, 2, 360);
@@ -171,7 +177,7 @@ class FullDiskTest {
 
     @Test
     void aCompactionThatIsDueAtTheStartWaitsForRoom() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(128)) {
+        try (DiskImage disk = smallDisk()) {
             Path directory = disk.root().resolve("state");
             Files.write(disk.root().resolve("other"), new byte[50 << 20]);
             // The twelfth file makes a compaction due, whose output of 36 MB does not fit.
@@ -191,7 +197,7 @@ class FullDiskTest {
 
     @Test
     void aDefragmentationDoesNotFillTheDiskWhileItsGuardIsDelayed() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(128)) {
+        try (DiskImage disk = smallDisk()) {
             Path directory = disk.root().resolve("state");
             try (RocksBackend state = RocksBackend.open(directory)) {
                 writeOverlappingFiles(state, 2, 100);
@@ -206,7 +212,7 @@ class FullDiskTest {
 
     @Test
     void anAutomaticCompactionDoesNotFillTheDiskWhileItsGuardIsDelayed() throws Exception {
-        try (SmallDisk disk = SmallDisk.mount(128)) {
+        try (DiskImage disk = smallDisk()) {
             Path directory = disk.root().resolve("state");
             Path other = disk.root().resolve("other");
             // RocksDB compacts at twelve files. The last one is written to a nearly full disk, so
@@ -238,7 +244,7 @@ class FullDiskTest {
 
     @Test
     void aDefragmentationWhoseSpaceIsTakenReportsAFullDisk() throws IOException {
-        try (SmallDisk disk = SmallDisk.mount(128)) {
+        try (DiskImage disk = smallDisk()) {
             Path directory = disk.root().resolve("state");
             Path other = disk.root().resolve("other");
             try (RocksBackend state = RocksBackend.open(directory)) {
@@ -307,6 +313,15 @@ class FullDiskTest {
                 .settle(HealthGrpc.getCheckMethod(), HealthCheckRequest.getDefaultInstance())
                 .orFail()
                 .getStatus();
+    }
+
+    /// Skips the calling test where images cannot be mounted.
+    private DiskImage smallDisk() throws IOException {
+        Programs.require("mkfs.ext4", "mount", "umount");
+        assumeTrue(
+                DiskImage.isAvailable(images),
+                "disk images cannot be mounted without root and loop");
+        return DiskImage.mount(images.resolve("mounted"), 128 << 20);
     }
 
     /// Fills the disk of `file` but for `freeBytes`.

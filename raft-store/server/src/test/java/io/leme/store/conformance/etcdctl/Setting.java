@@ -1,9 +1,9 @@
 package io.leme.store.conformance.etcdctl;
 
-import io.leme.store.TestCertificates;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Transport;
+import io.leme.testbed.cluster.TestCertificates;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -3,10 +3,10 @@ package io.leme.store.conformance.follow;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.fixtures.FreePorts;
-import io.leme.store.TestCertificates;
 import io.leme.store.conformance.process.Transport;
 import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.PromoteRequest;
 import io.leme.wire.lock.LockGrpc;
@@ -74,7 +74,7 @@ class FollowerCertificatesTest {
     @Test
     void aStandbyTakesCommandsOnlyWithACertificateThatItsSourceWouldTake() throws Exception {
         start(source, "--quota-backend-bytes=4000000000");
-        int secure = FreePorts.take();
+        int secure = ServerPorts.next();
         follow("--listen-client-urls=" + follower.url + ",https://127.0.0.1:" + secure);
         try (var stranger = client(secure, other);
                 var operator = client(secure, trusted)) {

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.conformance.process.Answer;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.PromoteRequest;
 import io.leme.wire.rpc.AlarmRequest;
@@ -199,7 +199,7 @@ class FollowingTest extends TwoSites {
     void aWrongSourceOrDataDirectoryIsRefused() throws Exception {
         assertThatThrownBy(() -> follow("--follow=localhost:" + follower.port))
                 .hasMessageContaining("cannot follow itself");
-        assertThatThrownBy(() -> follow("--follow=127.0.0.1:" + FreePorts.take()))
+        assertThatThrownBy(() -> follow("--follow=127.0.0.1:" + ServerPorts.next()))
                 .hasMessageContaining("cannot reach the source");
         try (var other = new Site(folder.resolve("other"), "").start()) {
             other.put("own", "1");

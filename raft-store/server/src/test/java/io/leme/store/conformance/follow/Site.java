@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.conformance.process.Answer;
@@ -17,6 +16,8 @@ import io.leme.store.conformance.process.WireClient;
 import io.leme.store.conformance.process.WireStream;
 import io.leme.store.follow.PromoteCommand;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.testbed.cluster.MemberAddress;
+import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatusRequest;
@@ -62,9 +63,10 @@ final class Site implements AutoCloseable {
     static final ByteString ALL = bytes("\0");
 
     final Path directory;
-    final int port = FreePorts.take();
-    final String url = "http://127.0.0.1:" + port;
-    final String peerUrl = "http://127.0.0.1:" + FreePorts.take();
+    final MemberAddress address = MemberAddress.free("default", "http");
+    final int port = address.clientUrl().getPort();
+    final String url = address.clientUrl().toString();
+    final String peerUrl = address.peerUrl().toString();
 
     /// Sent with each unary call, unless it is empty.
     String token = "";
@@ -73,7 +75,7 @@ final class Site implements AutoCloseable {
     private final List<String> halts = new CopyOnWriteArrayList<>();
     private WireClient client;
     private StoreServer server;
-    private Process etcd;
+    private ServerProcess etcd;
 
     /// @param program of etcd; empty for a Leme
     Site(Path directory, String program) {
@@ -97,16 +99,9 @@ final class Site implements AutoCloseable {
     /// Does not wait for a Leme to be ready.
     Site launch(String... more) throws Exception {
         close();
-        List<String> flags =
-                new ArrayList<>(
-                        List.of(
-                                "--data-dir=" + directory,
-                                "--bcrypt-cost=4",
-                                "--listen-client-urls=" + url,
-                                "--advertise-client-urls=" + url,
-                                "--listen-peer-urls=" + peerUrl,
-                                "--initial-advertise-peer-urls=" + peerUrl,
-                                "--initial-cluster=default=" + peerUrl));
+        var flags = new ArrayList<>(address.identityFlags(List.of(address), directory));
+        flags.addAll(address.listenerFlags());
+        flags.add("--bcrypt-cost=4");
         flags.addAll(List.of(more));
         client =
                 new WireClient(
@@ -119,7 +114,7 @@ final class Site implements AutoCloseable {
                             request.settings(), (reason, cause) -> halts.add(reason + cause));
         } else {
             flags.addAll(0, List.of(program, "--heartbeat-interval=20", "--election-timeout=200"));
-            etcd = new ProcessBuilder(flags).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            etcd = ServerProcess.start(flags, Path.of(directory + ".log"));
             client.settle(KVGrpc.getRangeMethod(), RangeRequest.newBuilder().setKey(ALL).build());
         }
         return this;
@@ -261,7 +256,7 @@ final class Site implements AutoCloseable {
             server = null;
         }
         if (etcd != null) {
-            etcd.destroyForcibly().waitFor();
+            etcd.kill();
         }
         assertThat(halts).isEmpty();
     }

@@ -52,7 +52,7 @@ final class Patient implements AutoCloseable {
 
     /// It runs, takes a write and reads it back, and its log tells of no error.
     void isSound() {
-        assertThat(member().running()).as("the member lives; log: %s", complaints()).isTrue();
+        assertThat(member().isAlive()).as("the member lives; log: %s", complaints()).isTrue();
         endAlarms();
         ByteString key = ByteString.copyFromUtf8("visit");
         ByteString value = ByteString.copyFromUtf8("visit " + visits++);

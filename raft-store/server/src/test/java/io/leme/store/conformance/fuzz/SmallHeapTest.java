@@ -105,7 +105,7 @@ class SmallHeapTest {
                 assertThat(named).as(load.getKey()).isNotEmpty();
                 for (Message request : load.getValue()) {
                     run(member, named, request);
-                    assertThat(member.running())
+                    assertThat(member.isAlive())
                             .as("after %s: %s", named, member.logTail())
                             .isTrue();
                     member.client()

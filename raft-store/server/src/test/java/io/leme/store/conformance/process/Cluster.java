@@ -2,8 +2,8 @@ package io.leme.store.conformance.process;
 
 import io.leme.fixtures.BufferLeaks;
 import io.leme.fixtures.Eventually;
-import io.leme.fixtures.FreePorts;
 import io.leme.store.storage.files.DurableFiles;
+import io.leme.testbed.cluster.MemberAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /// Members on loopback that know each other. Closing ends every process and removes the data; the
 /// logs stay under `target/conformance`.
@@ -25,28 +24,18 @@ public final class Cluster implements AutoCloseable {
     private Cluster(ClusterPlan plan, String title) {
         this.program = plan.program();
         this.directory = createDirectory();
-        List<Integer> ports = FreePorts.take(2 * plan.size());
-        List<Integer> peerPorts = ports.subList(plan.size(), ports.size());
-        List<String> names = NAMES.subList(0, plan.size());
-        String initialCluster =
-                IntStream.range(0, plan.size())
-                        .mapToObj(i ->
-                                names.get(i)
-                                        + "="
-                                        + plan.transport().scheme()
-                                        + "://127.0.0.1:"
-                                        + peerPorts.get(i))
-                        .collect(Collectors.joining(","));
-        for (int i = 0; i < plan.size(); i++) {
-            String name = names.get(i);
+        List<MemberAddress> all =
+                NAMES.stream()
+                        .limit(plan.size())
+                        .map(name -> MemberAddress.free(name, plan.transport().scheme()))
+                        .toList();
+        for (MemberAddress each : all) {
             var settings =
                     new MemberSettings(
-                            name,
-                            ports.get(i),
-                            peerPorts.get(i),
-                            directory.resolve(name),
-                            logFile(title, name),
-                            initialCluster,
+                            each,
+                            all,
+                            directory.resolve(each.name()),
+                            logFile(title, each.name()),
                             plan.transport(),
                             List.of(),
                             plan.flags());
@@ -79,7 +68,7 @@ public final class Cluster implements AutoCloseable {
 
     /// Starts every member that does not run and waits until all are ready.
     public void startAll() {
-        members.stream().filter(member -> !member.running()).forEach(Member::start);
+        members.stream().filter(member -> !member.isAlive()).forEach(Member::start);
         members.forEach(Member::awaitReady);
     }
 
@@ -96,20 +85,11 @@ public final class Cluster implements AutoCloseable {
     /// The member of a place as one that knows itself and those before it: the first founds a
     /// cluster, the others come to it. Not started, and closed by whoever asked for it.
     public Member newcomer(int index) {
-        String known =
-                members.subList(0, index + 1).stream()
-                        .map(Member::settings)
-                        .map(each -> each.name() + "=" + each.advertisedPeerUrl())
-                        .collect(Collectors.joining(","));
+        var known =
+                members.stream().limit(index + 1L).map(each -> each.settings().address()).toList();
+        String state = "--initial-cluster-state=" + (index == 0 ? "new" : "existing");
         return new Member(
-                program,
-                member(index)
-                        .settings()
-                        .withFlags(
-                                List.of(
-                                        "--initial-cluster=" + known,
-                                        "--initial-cluster-state="
-                                                + (index == 0 ? "new" : "existing"))));
+                program, member(index).settings().withFounders(known).withFlags(List.of(state)));
     }
 
     /// The member that leads, once one does.
@@ -121,7 +101,7 @@ public final class Cluster implements AutoCloseable {
     public Member awaitLeaderAmong(List<Member> some) {
         return Eventually.poll(
                 () -> "a leader",
-                () -> some.stream().filter(m -> m.running() && m.leads()).findFirst());
+                () -> some.stream().filter(m -> m.isAlive() && m.leads()).findFirst());
     }
 
     /// All members but one.

@@ -1,9 +1,12 @@
 package io.leme.store.conformance.process;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
+import io.leme.testbed.cluster.LocalServer;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.fault.Fault;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -14,73 +17,60 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
-/// One member: a process that may be running, its directory and its log. The process changes with
-/// every start, the member stays. Signals and starts come from one thread at a time; `client` may
-/// be used by many.
-public final class Member implements AutoCloseable {
+/// A member that a test starts with its own settings, and a client of it. Signals and starts come
+/// from one thread at a time; `client` may be used by many.
+public final class Member extends LocalServer implements AutoCloseable {
     private static final Duration READY = Duration.ofMinutes(5);
-    private static final Duration GONE = Duration.ofMinutes(2);
     private static final Duration ONE_TRY = Duration.ofSeconds(20);
 
     private final Program program;
     private final MemberSettings settings;
-    private final Thread shutdownHook;
-    private volatile @Nullable Process process;
+    private final Thread shutdownHook = new Thread(super::kill);
+    private volatile List<String> wrapper = List.of();
     private volatile WireClient client;
 
     /// A member that is not started yet.
     public Member(Program program, MemberSettings settings) {
+        super(Path.of(settings.log().toString().replaceFirst("\\.log$", "")));
         this.program = program;
         this.settings = settings;
         this.client = new WireClient(address(), settings.transport());
-        this.shutdownHook = new Thread(this::destroy);
         Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
-    /// Starts the process; does not wait for it to be ready.
+    @Override
     public void start() {
         startUnder(List.of());
     }
 
     /// Starts it through a program that replaces itself by the command that follows its words.
-    public void startUnder(List<String> wrapper) {
-        if (running()) {
-            throw new IllegalStateException(settings.name() + " runs already");
-        }
-        try {
-            Files.createDirectories(settings.log().getParent());
-            var words = new ArrayList<>(wrapper);
-            words.addAll(settings.command(program));
-            var builder = new ProcessBuilder(words);
-            builder.redirectErrorStream(true);
-            builder.redirectOutput(ProcessBuilder.Redirect.appendTo(settings.log().toFile()));
-            builder.environment().keySet().removeIf(Member::isSetting);
-            builder.environment()
-                    .putAll(
-                            Map.of(
-                                    "MALLOC_ARENA_MAX",
-                                    "2",
-                                    // RocksDB would start a shell to find this out.
-                                    "ROCKSDB_MUSL_LIBC",
-                                    Boolean.toString(UnpackedRocksDb.IS_MUSL)));
-            process = builder.start();
-        } catch (IOException failure) {
-            throw new UncheckedIOException("cannot start " + settings.name(), failure);
-        }
+    public void startUnder(List<String> words) {
+        assertThat(isAlive()).as("%s runs already", this).isFalse();
+        wrapper = words;
+        unchecked(super::start);
         client.close();
         client = new WireClient(address(), settings.transport());
     }
 
-    /// Both programs read flags from the environment too; a test's flags are those it names.
-    private static boolean isSetting(String variable) {
-        return variable.startsWith("ETCD") || variable.startsWith("LEME_");
+    @Override
+    protected List<String> command() throws IOException {
+        Files.createDirectories(settings.log().getParent());
+        var words = new ArrayList<>(List.of("env"));
+        // Both programs read flags from the environment too; a test's flags are those it names.
+        System.getenv().keySet().stream()
+                .filter(name -> name.startsWith("ETCD") || name.startsWith("LEME_"))
+                .forEach(name -> words.addAll(List.of("-u", name)));
+        // RocksDB would start a shell to find out the second.
+        words.addAll(List.of("MALLOC_ARENA_MAX=2", "ROCKSDB_MUSL_LIBC=" + UnpackedRocksDb.IS_MUSL));
+        words.addAll(wrapper);
+        words.addAll(settings.command(program));
+        return words;
     }
 
     /// Waits until the member answers a linearizable read; fails with its log when it ends first.
@@ -88,53 +78,45 @@ public final class Member implements AutoCloseable {
         var request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).build();
         Eventually.poll(
                 READY,
-                () -> settings.name() + " is ready; its log ends:\n" + logTail(),
+                () -> this + " is ready; its log ends:\n" + logTail(),
                 () -> {
-                    if (!running()) {
-                        throw new AssertionError(settings.name() + " ended:\n" + logTail());
-                    }
+                    running();
                     var answer = client.call(KVGrpc.getRangeMethod(), request, ONE_TRY);
-                    return answer.isGiven() ? Optional.of(answer) : Optional.empty();
+                    return Optional.of(answer).filter(Answer::isGiven);
                 });
     }
 
-    /// Ends the process as a power cut would end it, as far as the process can tell.
+    /// Fails if the process has ended by itself.
+    @Override
     public void kill() {
-        signal(Signal.KILL);
-        awaitEnd(GONE);
+        running().kill();
     }
 
-    /// Freezes the process.
+    /// Ends the process, which may be ending by itself.
+    public void killIfRunning() {
+        super.kill();
+    }
+
     public void pause() {
-        signal(Signal.STOP);
+        unchecked(running()::pause);
     }
 
-    /// Lets a frozen process run on.
     public void resume() {
-        signal(Signal.CONT);
+        unchecked(running()::resume);
     }
 
     /// Asks the process to end; returns at once.
     public void terminate() {
-        signal(Signal.TERM);
+        running().requestStop();
     }
 
     /// Waits for the end of the process and returns its exit code.
     public int awaitEnd(Duration bound) {
-        Process running = process;
-        if (running == null) {
-            throw new IllegalStateException(settings.name() + " was never started");
-        }
+        Process last = process().process();
         return Eventually.poll(
                 bound,
-                () -> settings.name() + " ends:\n" + logTail(),
-                () -> running.isAlive() ? Optional.empty() : Optional.of(running.exitValue()));
-    }
-
-    /// Whether there is a process, frozen or not.
-    public boolean running() {
-        Process now = process;
-        return now != null && now.isAlive();
+                () -> this + " ends:\n" + logTail(),
+                () -> last.isAlive() ? Optional.empty() : Optional.of(last.exitValue()));
     }
 
     /// The client of this member; another one after each start.
@@ -150,15 +132,11 @@ public final class Member implements AutoCloseable {
 
     /// Whether the member answers and takes itself for the leader.
     public boolean leads() {
-        return switch (status()) {
-            case Answer.Given<StatusResponse>(StatusResponse status) ->
-                    status.getLeader() != 0
-                            && status.getLeader() == status.getHeader().getMemberId();
-            case Answer.Refused<StatusResponse> refused -> false;
-        };
+        return status() instanceof Answer.Given<StatusResponse>(StatusResponse status)
+                && status.getLeader() != 0
+                && status.getLeader() == status.getHeader().getMemberId();
     }
 
-    /// How the member is started.
     public MemberSettings settings() {
         return settings;
     }
@@ -176,40 +154,28 @@ public final class Member implements AutoCloseable {
     /// All lines it ever wrote, over all its processes.
     public List<String> log() {
         try {
-            return Files.exists(settings.log())
-                    ? Files.readAllLines(settings.log(), UTF_8)
-                    : List.of();
+            return Files.exists(settings.log()) ? Files.readAllLines(settings.log()) : List.of();
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
     }
 
-    /// The end of what the process has written.
     public String logTail() {
-        List<String> lines = log();
-        return String.join("\n", lines.subList(Math.max(0, lines.size() - 40), lines.size()));
+        return pid() < 0 ? "" : process().logTail();
     }
 
-    private void signal(Signal signal) {
-        Process running = process;
-        if (running == null || !running.isAlive()) {
-            throw new AssertionError(settings.name() + " does not run:\n" + logTail());
+    private ServerProcess running() {
+        if (!isAlive()) {
+            throw new AssertionError(this + " does not run:\n" + logTail());
         }
-        signal.send(running.pid());
+        return process();
     }
 
-    private void destroy() {
-        Process running = process;
-        if (running != null) {
-            running.destroyForcibly();
-        }
-    }
-
-    /// Ends the process, which may be ending by itself.
-    public void killIfRunning() {
-        destroy();
-        if (process != null) {
-            awaitEnd(GONE);
+    private static void unchecked(Fault.Step step) {
+        try {
+            step.run();
+        } catch (IOException | InterruptedException failure) {
+            throw new AssertionError(failure);
         }
     }
 

@@ -1,28 +1,22 @@
 package io.leme.store.conformance.process;
 
+import io.leme.testbed.cluster.MemberAddress;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /// How one member is started.
 ///
-/// @param name its name in the initial cluster
-/// @param clientPort where clients reach it, on 127.0.0.1
-/// @param peerPort where it listens for the other members, on 127.0.0.1
+/// @param founders the members of the initial cluster
 /// @param directory its data directory
-/// @param log where its output is written
-/// @param initialCluster all members as `name=url,...`, in the form of the flag
-/// @param transport how it is spoken to
+/// @param log where its output is written; the name ends with `.log`
 /// @param virtualMachine options for the store's virtual machine
 /// @param flags more flags, after the usual ones
 public record MemberSettings(
-        String name,
-        int clientPort,
-        int peerPort,
+        MemberAddress address,
+        List<MemberAddress> founders,
         Path directory,
         Path log,
-        String initialCluster,
         Transport transport,
         List<String> virtualMachine,
         List<String> flags) {
@@ -33,89 +27,62 @@ public record MemberSettings(
 
     /// The same member with more flags, which override earlier ones.
     public MemberSettings withFlags(List<String> others) {
+        var all = Stream.concat(flags.stream(), others.stream()).toList();
         return new MemberSettings(
-                name,
-                clientPort,
-                peerPort,
-                directory,
-                log,
-                initialCluster,
-                transport,
-                virtualMachine,
-                Stream.concat(flags.stream(), others.stream()).toList());
-    }
-
-    /// The same member on another directory.
-    public MemberSettings withDirectory(Path other) {
-        return new MemberSettings(
-                name,
-                clientPort,
-                peerPort,
-                other,
-                log,
-                initialCluster,
-                transport,
-                virtualMachine,
-                flags);
+                address, founders, directory, log, transport, virtualMachine, all);
     }
 
     /// The same member with more options for its virtual machine.
     public MemberSettings withVirtualMachine(List<String> options) {
-        return new MemberSettings(
-                name,
-                clientPort,
-                peerPort,
-                directory,
-                log,
-                initialCluster,
-                transport,
-                Stream.concat(virtualMachine.stream(), options.stream()).toList(),
-                flags);
+        var all = Stream.concat(virtualMachine.stream(), options.stream()).toList();
+        return new MemberSettings(address, founders, directory, log, transport, all, flags);
     }
 
-    /// The same member with its output written elsewhere.
+    public MemberSettings withFounders(List<MemberAddress> all) {
+        return new MemberSettings(address, all, directory, log, transport, virtualMachine, flags);
+    }
+
+    public MemberSettings withDirectory(Path other) {
+        return new MemberSettings(address, founders, other, log, transport, virtualMachine, flags);
+    }
+
     public MemberSettings withLog(Path other) {
         return new MemberSettings(
-                name,
-                clientPort,
-                peerPort,
-                directory,
-                other,
-                initialCluster,
-                transport,
-                virtualMachine,
-                flags);
+                address, founders, directory, other, transport, virtualMachine, flags);
+    }
+
+    public String name() {
+        return address.name();
+    }
+
+    public int clientPort() {
+        return address.clientUrl().getPort();
+    }
+
+    public int peerPort() {
+        return address.peerUrl().getPort();
+    }
+
+    public String advertisedPeerUrl() {
+        return address.advertisedPeerUrl().toString();
+    }
+
+    /// Some words, and then the flags that name the member and its cluster.
+    public String[] identityAfter(String... words) {
+        return Stream.concat(Stream.of(words), address.identityFlags(founders, directory).stream())
+                .toArray(String[]::new);
     }
 
     /// The whole command line.
     List<String> command(Program program) {
-        var words = new ArrayList<>(program.command(virtualMachine));
-        words.add("--name=" + name);
-        words.add("--data-dir=" + directory);
-        words.add("--listen-client-urls=" + url(clientPort));
-        words.add("--advertise-client-urls=" + url(clientPort));
-        words.add("--listen-peer-urls=" + url(peerPort));
-        words.add("--initial-advertise-peer-urls=" + advertisedPeerUrl());
-        words.add("--initial-cluster=" + initialCluster);
-        words.add("--initial-cluster-state=new");
-        words.add("--initial-cluster-token=conformance");
-        words.addAll(UNHURRIED);
-        words.addAll(transport.serverFlags());
-        words.addAll(flags);
-        return words;
-    }
-
-    private String url(int port) {
-        return transport.scheme() + "://127.0.0.1:" + port;
-    }
-
-    /// Where the other members reach it.
-    public String advertisedPeerUrl() {
-        for (String entry : initialCluster.split(",")) {
-            if (entry.startsWith(name + "=")) {
-                return entry.substring(name.length() + 1);
-            }
-        }
-        throw new IllegalStateException(name + " is not in " + initialCluster);
+        return Stream.of(
+                        program.command(virtualMachine),
+                        address.identityFlags(founders, directory),
+                        address.listenerFlags(),
+                        UNHURRIED,
+                        transport.serverFlags(),
+                        flags)
+                .flatMap(List::stream)
+                .toList();
     }
 }

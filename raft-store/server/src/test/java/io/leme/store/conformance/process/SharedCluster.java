@@ -18,7 +18,7 @@ public final class SharedCluster {
     /// A cluster without keys, whose members all run.
     public static synchronized Cluster of(Program program) {
         Cluster cluster = STARTED.computeIfAbsent(program, SharedCluster::start);
-        cluster.members().stream().filter(Member::running).forEach(Member::resume);
+        cluster.members().stream().filter(Member::isAlive).forEach(Member::resume);
         cluster.startAll();
         cluster.assertNoLeaks();
         var all = DeleteRangeRequest.newBuilder().setKey(ALL).setRangeEnd(ALL).build();

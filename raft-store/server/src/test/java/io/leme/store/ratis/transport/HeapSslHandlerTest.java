@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.pem.PemFile;
-import io.leme.store.TestCertificates;
 import io.leme.store.net.HeapSslHandler;
+import io.leme.testbed.cluster.TestCertificates;
 import io.netty.buffer.AbstractByteBufAllocator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;

@@ -7,10 +7,7 @@ import io.leme.common.pem.PemFile;
 import io.leme.common.x509.ChainTrustManager;
 import io.leme.common.x509.ChainVerifier;
 import io.leme.common.x509.HandshakeTrustManager;
-import io.leme.fixtures.FreePorts;
 import io.leme.fixtures.Promised;
-import io.leme.store.TestCertificates;
-import io.leme.store.TestCertificates.Identity;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings.Address;
@@ -19,6 +16,9 @@ import io.leme.store.ratis.config.RatisSettings.PeerTls;
 import io.leme.store.tls.ClientCertificateRules;
 import io.leme.store.tls.ReloadingKeyManager;
 import io.leme.store.tls.RestrictedTrustManager;
+import io.leme.testbed.cluster.ServerPorts;
+import io.leme.testbed.cluster.TestCertificates;
+import io.leme.testbed.cluster.TestCertificates.Identity;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -104,7 +104,7 @@ class PeerTlsHandlersTest {
 
     @Test
     void eachSocketHasTheSchemeOfItsUrl() throws Exception {
-        var plain = new Address("127.0.0.1", FreePorts.take());
+        var plain = new Address("127.0.0.1", ServerPorts.next());
         var listeners =
                 new PeerListeners(
                         List.of(new Address("127.0.0.1", 0), plain), false, Set.of(plain));

@@ -1,4 +1,4 @@
-package io.leme.store;
+package io.leme.testbed.cluster;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -6,6 +6,7 @@ import java.io.Writer;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -41,6 +42,8 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /// A certificate authority of one test and what it issued, as PEM files.
 public final class TestCertificates {
     private static final X500Name AUTHORITY = new X500Name("CN=authority");
+    private static final GeneralName ADDRESS = new GeneralName(GeneralName.iPAddress, "127.0.0.1");
+    private static final GeneralName LOCALHOST = new GeneralName(GeneralName.dNSName, "localhost");
 
     private final Path directory;
     private final KeyPair authorityKeys;
@@ -52,8 +55,8 @@ public final class TestCertificates {
     /// A new authority, whose files come to lie in the directory.
     public TestCertificates(Path directory) {
         this.directory = directory;
-        this.authorityKeys = newKeys();
-        write("authority", AUTHORITY, authorityKeys, true);
+        this.authorityKeys = newKeys("EC");
+        write("authority", AUTHORITY, authorityKeys);
     }
 
     /// The authority's own certificate.
@@ -68,8 +71,21 @@ public final class TestCertificates {
 
     /// The same in files of another name, which are replaced where they are there already.
     public Identity issue(String file, String commonName) {
-        KeyPair keys = newKeys();
-        write(file, new X500Name("CN=" + commonName + ",O=test"), keys, false);
+        return issue(file, commonName, "EC");
+    }
+
+    /// @param algorithm that of the key
+    public Identity issue(String file, String commonName, String algorithm) {
+        return issue(file, commonName, newKeys(algorithm), ADDRESS, LOCALHOST);
+    }
+
+    /// For 127.0.0.1, but not for localhost.
+    public Identity issueForAddress(String commonName) {
+        return issue(commonName, commonName, newKeys("EC"), ADDRESS);
+    }
+
+    private Identity issue(String file, String commonName, KeyPair keys, GeneralName... hosts) {
+        write(file, new X500Name("CN=" + commonName + ",O=test"), keys, hosts);
         return new Identity(directory.resolve(file + ".pem"), directory.resolve(file + ".key"));
     }
 
@@ -91,7 +107,7 @@ public final class TestCertificates {
         return directory.resolve("revoked.pem");
     }
 
-    static X509Certificate certificate(Identity identity) throws IOException {
+    public static X509Certificate certificate(Identity identity) throws IOException {
         try (InputStream file = Files.newInputStream(identity.certificate)) {
             return (X509Certificate)
                     CertificateFactory.getInstance("X.509").generateCertificate(file);
@@ -116,7 +132,7 @@ public final class TestCertificates {
     }
 
     /// For a client that shows this identity and trusts the authority.
-    SSLContext context(Identity client) throws IOException, GeneralSecurityException {
+    public SSLContext context(Identity client) throws IOException, GeneralSecurityException {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
         try (InputStream file = Files.newInputStream(authority())) {
@@ -131,7 +147,8 @@ public final class TestCertificates {
         return context;
     }
 
-    private void write(String file, X500Name subject, KeyPair keys, boolean isAuthority) {
+    private void write(String file, X500Name subject, KeyPair keys, GeneralName... names) {
+        boolean isAuthority = names.length == 0;
         try {
             Instant now = Instant.now();
             X509v3CertificateBuilder certificate =
@@ -145,34 +162,36 @@ public final class TestCertificates {
             certificate.addExtension(
                     Extension.basicConstraints, true, new BasicConstraints(isAuthority));
             if (!isAuthority) {
-                GeneralName[] names = {
-                    new GeneralName(GeneralName.iPAddress, "127.0.0.1"),
-                    new GeneralName(GeneralName.dNSName, "localhost")
-                };
+
                 certificate.addExtension(
                         Extension.subjectAlternativeName, false, new GeneralNames(names));
             }
             var signer =
                     new JcaContentSignerBuilder("SHA256withECDSA")
                             .build(authorityKeys.getPrivate());
-            writePem(file + ".pem", certificate.build(signer));
             writePem(file + ".key", new JcaPKCS8Generator(keys.getPrivate(), null));
+            writePem(file + ".pem", certificate.build(signer));
         } catch (IOException | OperatorCreationException failure) {
             throw new IllegalStateException(failure);
         }
     }
 
+    /// Atomically, because a server may reload the file at any time.
     private void writePem(String name, Object content) throws IOException {
-        try (Writer file = Files.newBufferedWriter(directory.resolve(name));
+        Path draft = Files.createDirectories(directory).resolve(name + ".new");
+        try (Writer file = Files.newBufferedWriter(draft);
                 JcaPEMWriter pem = new JcaPEMWriter(file)) {
             pem.writeObject(content);
         }
+        Files.move(draft, directory.resolve(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    private static KeyPair newKeys() {
+    private static KeyPair newKeys(String algorithm) {
         try {
-            KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-            generator.initialize(256);
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            if (algorithm.equals("EC")) {
+                generator.initialize(256);
+            }
             return generator.generateKeyPair();
         } catch (GeneralSecurityException missing) {
             throw new IllegalStateException(missing);
