@@ -51,13 +51,8 @@ record ArchiveCommand(CommandLine line) implements BenchCommand {
             if (!catalog.timelines().isEmpty()) {
                 throw new IOException(url + " has an archive already; use an empty location");
             }
-            var tested =
-                    closer.add(
-                            ClusterUnderTest.start(
-                                    store.with("--archive-url=" + url),
-                                    members,
-                                    Network.PLAIN,
-                                    root));
+            var program = store.with("--archive-url=" + url);
+            var tested = closer.add(ClusterUnderTest.start(program, members, Network.PLAIN, root));
             if (!Polling.until(TIMEOUT, () -> !catalog.timelines().isEmpty())) {
                 throw new IOException("the cluster has archived nothing for a minute");
             }

@@ -2,6 +2,8 @@ package io.leme.bench;
 
 import io.leme.bench.ceiling.CeilingMain;
 import io.leme.bench.command.BenchCommands;
+import io.leme.bench.compare.CompareCommand;
+import io.leme.bench.cost.CostCommand;
 import io.leme.bench.gateway.GatewayCommand;
 import io.leme.bench.history.HistoryRun;
 import io.leme.bench.overload.OverloadRun;

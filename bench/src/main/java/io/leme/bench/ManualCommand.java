@@ -10,7 +10,6 @@ import io.leme.testbed.report.TextTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// `leme bench manual`: runs the commands behind the tables of the manual's page of measurements.
@@ -79,19 +78,17 @@ record ManualCommand(CommandLine line) implements BenchCommand {
     }
 
     List<List<String>> commands(Table table) {
-        List<String> apiServer =
-                Stream.of("--kubeconfig", "--start-with")
-                        .flatMap(flag ->
-                                line.optional(flag).map(value -> flag + "=" + value).stream())
-                        .toList();
-        Function<String, Stream<String>> fill =
-                word ->
-                        word.equals("APISERVER")
-                                ? apiServer.stream()
-                                : Stream.of(word.replace("ETCD", line.text("--etcd")));
         return table.commands.stream()
-                .map(text -> Stream.of(text.split(" ")).flatMap(fill).toList())
+                .map(text -> Stream.of(text.split(" ")).flatMap(this::fill).toList())
                 .toList();
+    }
+
+    private Stream<String> fill(String word) {
+        return word.equals("APISERVER")
+                ? Stream.of("--kubeconfig", "--start-with")
+                        .filter(line::isGiven)
+                        .map(flag -> flag + "=" + line.text(flag))
+                : Stream.of(word.replace("ETCD", line.text("--etcd")));
     }
 
     private int run(List<String> words, Path results) throws InterruptedException {

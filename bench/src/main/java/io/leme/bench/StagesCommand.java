@@ -2,10 +2,9 @@ package io.leme.bench;
 
 import io.leme.bench.run.BenchCommand;
 import io.leme.bench.stages.PathStage;
-import io.leme.bench.stages.StageCost;
 import io.leme.bench.stages.StageResults;
+import io.leme.bench.stages.StageResults.StageCost;
 import io.leme.bench.stages.StageRunner;
-import io.leme.bench.stages.StageTable;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
@@ -37,10 +36,7 @@ record StagesCommand(CommandLine line) implements BenchCommand {
         try (var data = DataDirectory.create(tempDirectory())) {
             results = measure(stages, new StageRunner(warmUp, duration, data.path(), logs));
         }
-        String text =
-                StageTable.of(results)
-                        + baseline.map(earlier -> StageTable.ofChanges(earlier, results))
-                                .orElse("");
+        String text = results.table() + baseline.map(results::changesSince).orElse("");
         System.out.print(text);
         write("stages.txt", text);
         write("stages.json", results.json());

@@ -4,6 +4,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.load.Connections;
@@ -11,13 +12,11 @@ import io.leme.testbed.load.Load;
 import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.Polling;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.DoubleSupplier;
 
 /// A running cluster of a server program in a temporary directory, and connections to all members.
 ///
@@ -63,22 +62,16 @@ public record ClusterUnderTest(
     static void awaitIdle(List<LocalCluster> clusters, Duration timeout)
             throws InterruptedException {
         int members = clusters.stream().mapToInt(LocalCluster::size).sum();
-        DoubleSupplier cpuSeconds =
-                () -> clusters.stream().mapToDouble(LocalCluster::cpuSeconds).sum();
-        var _ =
-                members == 0
-                        || Polling.until(
-                                timeout,
-                                Duration.ZERO,
-                                () -> {
-                                    double before = cpuSeconds.getAsDouble();
-                                    Thread.sleep(IDLE_CHECK_MILLIS);
-                                    double cores =
-                                            (cpuSeconds.getAsDouble() - before)
-                                                    * 1000
-                                                    / IDLE_CHECK_MILLIS;
-                                    return cores < MAX_IDLE_CORES_PER_MEMBER * members;
-                                });
+        ProcessGroup all =
+                () -> clusters.stream().flatMap(each -> each.processIds().stream()).toList();
+        for (long ms = 0; members > 0 && ms < timeout.toMillis(); ms += IDLE_CHECK_MILLIS) {
+            double before = all.cpuSeconds();
+            Thread.sleep(IDLE_CHECK_MILLIS);
+            double cores = (all.cpuSeconds() - before) * 1000 / IDLE_CHECK_MILLIS;
+            if (cores < MAX_IDLE_CORES_PER_MEMBER * members) {
+                return;
+            }
+        }
     }
 
     /// Stops the processes and deletes their data.

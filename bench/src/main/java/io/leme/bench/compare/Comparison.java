@@ -1,15 +1,18 @@
 package io.leme.bench.compare;
 
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.ServerProgram.Kind;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.ResultCollector.Step;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -18,34 +21,64 @@ import java.util.Map;
 /// All clusters of a scenario run at the same time, with load on one at a time. Each has one long
 /// warm-up, then short measurements alternate, so that a JVM is measured after minutes, not
 /// seconds. Scenarios whose clusters last for one round start a new one for each.
-public record Comparison(
-        List<ServerProgram> programs, ComparisonPlan plan, ResultCollector results) {
+record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollector results)
+        implements BenchCommand {
     /// Default puts per second while the leader changes: far below the limit of any store.
     private static final double LEADER_CHANGE_RATE = 500;
 
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
     private static final Phases DRIVER_WARM_UP = Phases.of(Duration.ofSeconds(15));
 
+    Comparison {
+        var _ = new Phases(line.seconds("--ramp"), line.seconds("--duration"));
+        if (line.number("--rounds") < 1
+                || line.decimal("--rate") < 0
+                || line.seconds("--warm-up").isNegative()) {
+            throw new IllegalArgumentException(
+                    "at least one round is required, and no negative times");
+        }
+        var _ = warmUps(line);
+    }
+
+    private static Map<String, Double> warmUps(CommandLine line) {
+        return CompareCommand.byName(
+                line, "--warm-up-of", line.list("--warm-up-of"), Double::valueOf);
+    }
+
+    private Duration warmUpOf(ServerProgram program) {
+        double seconds = warmUps(line).getOrDefault(program.name(), seconds("--warm-up"));
+        return Duration.ofNanos((long) (seconds * 1e9));
+    }
+
+    private Phases after(Duration warmUp) {
+        return new Phases(warmUp, line.seconds("--duration"));
+    }
+
     /// Runs all scenarios. A server that fails to start or fails later is missing in the results,
     /// and listed as a problem.
     ///
     /// @param afterEach runs after each scenario
-    public void run(List<Scenario> scenarios, Runnable afterEach) throws InterruptedException {
+    void run(List<Scenario> scenarios, Runnable afterEach) throws InterruptedException {
         for (List<Scenario> group : groups(scenarios)) {
             Scenario first = group.getFirst();
             var supported =
                     programs.stream().filter(each -> first.kind().runsOn(each.kind())).toList();
+            if (first.kind().clusterLifetime == ScenarioKind.ClusterLifetime.ONE_ROUND) {
+                runOneByOne(first, supported);
+                afterEach.run();
+                continue;
+            }
             try (var closer = new Closer()) {
-                boolean together =
-                        first.kind().clusterLifetime != ScenarioKind.ClusterLifetime.ONE_ROUND;
-                var running =
-                        together ? startAll(supported, first, closer) : List.<ClusterUnderTest>of();
+                List<ClusterUnderTest> running = new ArrayList<>();
+                for (ServerProgram program : supported) {
+                    attempt(
+                            first,
+                            program,
+                            "start",
+                            () -> running.add(start(program, first, closer)));
+                }
                 for (Scenario scenario : group) {
-                    if (together) {
-                        runTogether(scenario, running);
-                    } else {
-                        runOneByOne(scenario, supported);
-                    }
+                    runTogether(scenario, running);
                     afterEach.run();
                 }
             }
@@ -64,43 +97,30 @@ public record Comparison(
         return groups;
     }
 
-    private List<ClusterUnderTest> startAll(
-            List<ServerProgram> supported, Scenario first, Closer closer)
-            throws InterruptedException {
-        List<ClusterUnderTest> running = new ArrayList<>();
-        for (ServerProgram program : supported) {
-            attempt(
-                    first,
-                    program,
-                    "start",
-                    () -> {
-                        ClusterUnderTest tested = closer.add(start(program, first));
-                        if (first.kind().isProduction()) {
-                            ProductionWorkloads.warmUp(tested, plan.warmUpOf(program));
-                        }
-                        running.add(tested);
-                    });
-        }
-        return running;
-    }
-
-    private ClusterUnderTest start(ServerProgram program, Scenario scenario)
+    /// Also warms up the clusters that several scenarios share.
+    private ClusterUnderTest start(ServerProgram program, Scenario scenario, Closer closer)
             throws IOException, InterruptedException {
         ScenarioKind kind = scenario.kind();
         // The ceiling has no TLS.
-        Network network =
-                program.kind() == ServerProgram.Kind.CEILING ? Network.PLAIN : plan.network();
-        if (kind.isProduction() || kind == ScenarioKind.REST_PUT) {
-            network = kind.isProduction() ? Network.PROXIED : Network.TLS;
-        }
+        boolean tls =
+                kind == ScenarioKind.REST_PUT
+                        || (line.isOn("--tls") && program.kind() != Kind.CEILING);
+        Network network = kind.isProduction() ? Network.PROXIED : tls ? Network.TLS : Network.PLAIN;
         boolean large = kind == ScenarioKind.LARGE || kind.isProduction();
         ServerProgram started = large ? program.with(ClusterUnderTest.LARGE_QUOTA) : program;
-        return ClusterUnderTest.start(started, scenario.members(), network, plan.directory());
+        var tested =
+                closer.add(
+                        ClusterUnderTest.start(
+                                started, scenario.members(), network, tempDirectory()));
+        if (kind.isProduction()) {
+            ProductionWorkloads.warmUp(tested, warmUpOf(program));
+        }
+        return tested;
     }
 
     private void runOneByOne(Scenario scenario, List<ServerProgram> supported)
             throws InterruptedException {
-        double rate = plan.openRate() > 0 ? plan.openRate() : LEADER_CHANGE_RATE;
+        double rate = line.decimal("--rate") > 0 ? line.decimal("--rate") : LEADER_CHANGE_RATE;
         Pace pace =
                 scenario.kind().changesLeader()
                         ? new Pace.OpenLoop(rate, scenario.load())
@@ -109,20 +129,17 @@ public record Comparison(
             // The driver would otherwise compile during the first measurement, on the processors of
             // the servers.
             var ceiling = ServerProgram.ceiling(List.of());
-            attempt(
-                    scenario,
-                    ceiling,
-                    "warm-up of the driver",
-                    () -> runAlone(scenario, ceiling, pace, DRIVER_WARM_UP));
+            Step warmUp = () -> runAlone(scenario, ceiling, pace, DRIVER_WARM_UP);
+            attempt(scenario, ceiling, "warm-up of the driver", warmUp);
         }
-        for (int round = 1; round <= plan.rounds(); round++) {
+        for (int round = 1; round <= line.number("--rounds"); round++) {
             for (ServerProgram program : supported) {
                 // New processes need the long warm-up, except where their start is measured.
                 Phases phases =
                         switch (scenario.kind()) {
                             case COLD -> Workloads.FIRST_MINUTE;
-                            case START -> plan.phases();
-                            default -> new Phases(plan.warmUpOf(program), plan.measure());
+                            case START -> after(line.seconds("--ramp"));
+                            default -> after(warmUpOf(program));
                         };
                 measure(scenario, program, round, () -> runAlone(scenario, program, pace, phases));
             }
@@ -131,56 +148,59 @@ public record Comparison(
 
     private Trial runAlone(Scenario scenario, ServerProgram program, Pace pace, Phases phases)
             throws IOException, InterruptedException {
-        try (ClusterUnderTest alone = start(program, scenario)) {
-            return Workloads.prepare(scenario, alone, alone.closer(), results::report)
+        try (var closer = new Closer()) {
+            ClusterUnderTest alone = start(program, scenario, closer);
+            return Workloads.prepare(scenario, alone, closer, results::report)
                     .on(alone, pace, phases, List.of());
         }
     }
 
+    /// A cluster that is ready for the rounds of a scenario.
+    ///
+    /// @param warmRate that of its warm-up, or 0
+    private record Prepared(ClusterUnderTest tested, Workload workload, double warmRate) {}
+
     private void runTogether(Scenario scenario, List<ClusterUnderTest> running)
             throws InterruptedException {
-        Map<ClusterUnderTest, Workload> prepared = new LinkedHashMap<>();
-        List<Double> storeRates = new ArrayList<>();
+        List<Prepared> all = new ArrayList<>();
         try (var closer = new Closer()) {
             for (ClusterUnderTest tested : running) {
-                boolean isWarm = scenario.kind().isProduction();
-                attempt(
-                        scenario,
-                        tested.program(),
-                        isWarm ? "keys" : "warm-up",
-                        () -> {
-                            Workload workload =
-                                    Workloads.prepare(scenario, tested, closer, results::report);
-                            double rate =
-                                    isWarm ? 0 : warmUp(tested, workload, scenario.warmUpPace());
-                            if (tested.program().kind() != ServerProgram.Kind.CEILING) {
-                                storeRates.add(rate);
-                            }
-                            prepared.put(tested, workload);
-                        });
+                Step prepare = () -> all.add(prepare(scenario, tested, closer));
+                attempt(scenario, tested.program(), "keys and warm-up", prepare);
             }
             if (scenario.kind() == ScenarioKind.PUT_OPEN) {
-                runOpenLoop(scenario, prepared, storeRates.stream().reduce(Math::min).orElse(0.0));
+                runOpenLoop(scenario, all);
             } else {
-                alternate(scenario, prepared, scenario.pace());
+                alternate(scenario, all, scenario.pace());
             }
         }
+    }
+
+    private Prepared prepare(Scenario scenario, ClusterUnderTest tested, Closer closer)
+            throws IOException, InterruptedException {
+        Workload workload = Workloads.prepare(scenario, tested, closer, results::report);
+        boolean warm = scenario.kind().isProduction();
+        double rate = warm ? 0 : warmUp(tested, workload, scenario.warmUpPace());
+        return new Prepared(tested, workload, rate);
     }
 
     /// @return the rate in the last third of the warm-up, or 0 without one
     private double warmUp(ClusterUnderTest tested, Workload workload, Pace pace)
             throws IOException, InterruptedException {
-        Duration third = plan.warmUpOf(tested.program()).dividedBy(3);
+        Duration third = warmUpOf(tested.program()).dividedBy(3);
         return third.isZero()
                 ? 0
                 : workload.on(tested, pace, new Phases(third.multipliedBy(2), third), List.of())
                         .rate();
     }
 
-    private void runOpenLoop(
-            Scenario scenario, Map<ClusterUnderTest, Workload> prepared, double slowest)
-            throws InterruptedException {
-        double rate = plan.openRate() > 0 ? plan.openRate() : slowest * scenario.size() / 100;
+    private void runOpenLoop(Scenario scenario, List<Prepared> all) throws InterruptedException {
+        var stores = all.stream().filter(each -> each.tested.program().kind() != Kind.CEILING);
+        double slowest = stores.mapToDouble(Prepared::warmRate).min().orElse(0);
+        double rate =
+                line.decimal("--rate") > 0
+                        ? line.decimal("--rate")
+                        : slowest * scenario.size() / 100;
         if (rate <= 0) {
             results.addProblem(scenario.title() + ": the warm-up measured no rate");
             return;
@@ -188,33 +208,26 @@ public record Comparison(
         results.report("%s: %.0f requests a second".formatted(scenario.title(), rate));
         Pace pace = new Pace.OpenLoop(rate, scenario.load());
         // The first warm-up was a closed loop, so the code of the open loop is not compiled yet.
-        for (var each : prepared.entrySet()) {
-            attempt(
-                    scenario,
-                    each.getKey().program(),
-                    "warm-up of the open loop",
-                    () -> warmUp(each.getKey(), each.getValue(), pace));
+        for (Prepared each : all) {
+            Step warmUp = () -> warmUp(each.tested, each.workload, pace);
+            attempt(scenario, each.tested.program(), "warm-up of the open loop", warmUp);
         }
-        alternate(scenario, prepared, pace);
+        alternate(scenario, all, pace);
     }
 
-    private void alternate(Scenario scenario, Map<ClusterUnderTest, Workload> prepared, Pace pace)
+    private void alternate(Scenario scenario, List<Prepared> all, Pace pace)
             throws InterruptedException {
-        for (int round = 1; round <= plan.rounds(); round++) {
-            for (var each : prepared.entrySet()) {
-                ClusterUnderTest tested = each.getKey();
+        for (int round = 1; round <= line.number("--rounds"); round++) {
+            for (Prepared each : all) {
                 var others =
-                        new ArrayList<>(
-                                prepared.keySet().stream().map(ClusterUnderTest::cluster).toList());
-                others.remove(tested.cluster());
-                measure(
-                        scenario,
-                        tested.program(),
-                        round,
-                        () -> {
-                            ClusterUnderTest.awaitIdle(others, IDLE_TIMEOUT);
-                            return each.getValue().on(tested, pace, plan.phases(), others);
-                        });
+                        new ArrayList<>(all.stream().map(one -> one.tested.cluster()).toList());
+                others.remove(each.tested.cluster());
+                ClusterUnderTest.awaitIdle(others, IDLE_TIMEOUT);
+                Round run =
+                        () ->
+                                each.workload.on(
+                                        each.tested, pace, after(line.seconds("--ramp")), others);
+                measure(scenario, each.tested.program(), round, run);
             }
         }
     }
@@ -225,16 +238,16 @@ public record Comparison(
 
     private void measure(Scenario scenario, ServerProgram program, int number, Round round)
             throws InterruptedException {
-        String step = "round %d of %d".formatted(number, plan.rounds());
+        Step add =
+                () -> results.add(round.run().sample(scenario.title(), number, scenario.point()));
         attempt(
                 scenario,
                 program,
-                step,
-                () -> results.add(round.run().sample(scenario.title(), number, scenario.point())));
+                "round %d of %d".formatted(number, line.number("--rounds")),
+                add);
     }
 
-    private void attempt(
-            Scenario scenario, ServerProgram program, String what, ResultCollector.Step step)
+    private void attempt(Scenario scenario, ServerProgram program, String what, Step step)
             throws InterruptedException {
         results.attempt("%s: %s, %s".formatted(scenario.title(), program.name(), what), step);
     }

@@ -27,7 +27,7 @@ import java.util.function.LongConsumer;
 /// keys, and after the restart all keys.
 ///
 /// The history of the fill is compacted as it grows, as a Kubernetes API server does.
-final class LargeStoreRun {
+record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) {
     private static final int VALUE_BYTES = 1024;
     private static final int FEW_KEYS = 100_000;
     private static final int FILLING_IN_FLIGHT = 16;
@@ -41,21 +41,12 @@ final class LargeStoreRun {
     /// for its input and its output.
     private static final int FREE_SPACE_FACTOR = 3;
 
-    private final Trial trial;
-    private final LocalCluster cluster;
-    private final KeyGenerator keys;
-    private final Consumer<String> progress;
-    private double maxResidentMebibytes;
-    private double maxDiskMebibytes;
-
-    LargeStoreRun(Trial trial, int keys, Consumer<String> progress) {
-        this.trial = trial;
-        this.cluster = trial.cluster;
-        this.keys = KeyGenerator.withDifferentValues("large/", keys, VALUE_BYTES);
-        this.progress = progress;
+    static KeyGenerator keys(int count) {
+        return KeyGenerator.withDifferentValues("large/", count, VALUE_BYTES);
     }
 
     void run() throws IOException, InterruptedException {
+        LocalCluster cluster = trial.cluster;
         long needed = (long) FREE_SPACE_FACTOR * cluster.size() * keys.count() * VALUE_BYTES;
         if (cluster.freeBytes() < needed) {
             throw new IOException(
@@ -71,14 +62,12 @@ final class LargeStoreRun {
         settle();
         Measurement empty = trial.drive(Loads.put(store, few), ramped, Meter.NONE);
         long start = System.nanoTime();
-        Loads.fill(store, keys, FILLING_IN_FLIGHT)
-                .require(
-                        "filling the store",
-                        Runnable::run,
-                        done -> {
-                            recordUsage(done * Loads.PUTS_PER_TXN + " keys");
-                            var _ = compact(store);
-                        });
+        LongConsumer compacting =
+                done -> {
+                    recordUsage(done * Loads.PUTS_PER_TXN + " keys");
+                    var _ = compact(store);
+                };
+        Loads.fill(store, keys, FILLING_IN_FLIGHT).require("filling", Runnable::run, compacting);
         trial.put(Figure.FILL_RATE, keys.count() * 1e9 / (System.nanoTime() - start));
         settle();
         trial.report(trial.drive(Loads.put(store, keys), ramped, trial.meter));
@@ -121,7 +110,7 @@ final class LargeStoreRun {
     private void settle() throws InterruptedException {
         recordUsage("settling");
         var _ = compact(trial.connections).join();
-        ClusterUnderTest.awaitIdle(List.of(cluster), SETTLE_TIMEOUT);
+        ClusterUnderTest.awaitIdle(List.of(trial.cluster), SETTLE_TIMEOUT);
         recordUsage("settled");
     }
 
@@ -147,11 +136,10 @@ final class LargeStoreRun {
     }
 
     private void recordUsage(String what) {
-        double resident = cluster.largestResidentBytes() / (double) (1 << 20);
-        double disk = cluster.diskBytes() / (double) (1 << 20);
-        maxResidentMebibytes = Math.max(maxResidentMebibytes, resident);
-        maxDiskMebibytes = Math.max(maxDiskMebibytes, disk);
-        trial.put(Figure.MEMORY, maxResidentMebibytes).put(Figure.DISK, maxDiskMebibytes);
+        double resident = trial.cluster.largestResidentBytes() / (double) (1 << 20);
+        double disk = trial.cluster.diskBytes() / (double) (1 << 20);
+        trial.raise(Figure.MEMORY, resident);
+        trial.raise(Figure.DISK, disk);
         progress.accept(
                 String.format(
                         Locale.ROOT, "%s: RSS %,.0f MiB, disk %,.0f MiB", what, resident, disk));

@@ -92,13 +92,14 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
                     .ifPresent(why -> progress.accept("  first put that failed: " + why));
             Measurement all = calls.result();
             long moved = all.operations() - all.failures();
-            trial.reportOnly(
-                            new Measurement(
-                                    moved,
-                                    all.seconds(),
-                                    all.latencyNanos(),
-                                    all.failures(),
-                                    all.firstFailure()))
+            var succeeded =
+                    new Measurement(
+                            moved,
+                            all.seconds(),
+                            all.latencyNanos(),
+                            all.failures(),
+                            all.firstFailure());
+            trial.reportOnly(succeeded)
                     .put(Figure.CALLS, (double) all.operations())
                     .put(Figure.SUCCEEDED, (double) moved)
                     .put(Figure.P50, all.latencyMillis(50))

@@ -13,7 +13,6 @@ import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.WatchStreams;
-import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
@@ -30,6 +29,7 @@ import io.leme.wire.rpc.WatchResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /// The job of a heavy client, which each of its callers repeats on a store with 100,000 keys of 1
@@ -120,14 +120,9 @@ public enum Neighbour {
             case LEASES -> Neighbour::putWithNewLease;
             case PREFIXES -> {
                 var watch = WatchCreateRequest.newBuilder();
-                closer.add(
-                        WatchStreams.watch(
-                                connections,
-                                20_000,
-                                i ->
-                                        watch.setKey(small.at(i))
-                                                .setRangeEnd(small.at(i + 1))
-                                                .build()));
+                IntFunction<WatchCreateRequest> ofPrefix =
+                        i -> watch.setKey(small.at(i)).setRangeEnd(small.at(i + 1)).build();
+                closer.add(WatchStreams.watch(connections, 20_000, ofPrefix));
                 yield puts(small);
             }
             case SMALL_PUTS -> puts(small);
@@ -158,11 +153,7 @@ public enum Neighbour {
             throws InterruptedException {
         var keys = new KeyGenerator("/queue/", 100_001, 20);
         Loads.putAll(connections, keys);
-        var allButLast =
-                DeleteRangeRequest.newBuilder()
-                        .setKey(keys.at(0))
-                        .setRangeEnd(keys.at(keys.count() - 1));
-        var _ = connections.kv(TIMEOUT).deleteRange(allButLast.build());
+        var _ = connections.delete(keys, keys.count() - 1, TIMEOUT);
         // A compaction keeps the deletions of its own revision.
         Loads.putAll(connections, OWN_KEY);
         connections.compact(connections.revision(TIMEOUT), TIMEOUT);

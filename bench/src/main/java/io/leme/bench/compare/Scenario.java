@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -32,18 +31,13 @@ public record Scenario(
     private static final Pattern PRODUCTION_FORM =
             Pattern.compile("([a-z-]+):(\\d{1,3}):([1-9]\\d{0,4})(?::([1-9]\\d{0,5}))?");
 
-    /// Scenarios that are named by their kind alone.
-    private static final Map<String, String> SHORT_FORMS =
-            Map.of("rolling-restart", "rolling-restart:2:1000:3000");
-
     private static final int PRODUCTION_MEMBERS = 3;
 
     /// Bounds the memory of the driver while a server stalls.
     private static final int MAX_OPEN_IN_FLIGHT = 10_000;
 
     private static final int QUIET_RATE = 50;
-    private static final String BESIDE = "beside";
-    private static final String ALL = "all";
+    private static final String BESIDE = "beside:";
     private static final int MIN_WARM_UP_IN_FLIGHT = 64;
 
     public Scenario {
@@ -52,6 +46,14 @@ public record Scenario(
             throw new IllegalArgumentException(kind.word() + " needs 3 members, not " + members);
         }
     }
+
+    /// Those that run by default.
+    static final List<String> COMMON =
+            List.of(
+                    ("open:2:100:3000 open:2:300:3000 open:2:1000:3000 open:2:300:300 "
+                                    + "open:2:300:30000 open:10:1000:3000 open:40:500:3000 "
+                                    + "rolling-restart put:3:256 get:3:256 watch:3:8:100")
+                            .split(" "));
 
     /// All scenarios that the project publishes results of, in the order of its table.
     private static final String TABLE =
@@ -104,14 +106,17 @@ public record Scenario(
 
     /// Parses scenarios; `all` stands for the whole table, and `beside` for all neighbours.
     public static List<Scenario> parseAll(List<String> texts) {
-        return texts.stream()
-                .flatMap(
-                        text -> text.equals(ALL) ? Stream.of(TABLE.split("\\s+")) : Stream.of(text))
-                .flatMap(text ->
-                        text.equals(BESIDE)
-                                ? Stream.of(Neighbour.values()).map(Scenario::beside)
-                                : Stream.of(parse(text)))
-                .toList();
+        List<Scenario> all = new ArrayList<>();
+        for (String text : texts) {
+            switch (text) {
+                case "all" -> all.addAll(parseAll(List.of(TABLE.split("\\s+"))));
+                case "beside" ->
+                        Stream.of(Neighbour.values()).map(Scenario::beside).forEach(all::add);
+                case "rolling-restart" -> all.add(parse("rolling-restart:2:1000:3000"));
+                default -> all.add(parse(text));
+            }
+        }
+        return all;
     }
 
     private static Scenario beside(Neighbour neighbour) {
@@ -120,37 +125,30 @@ public record Scenario(
     }
 
     static Scenario parse(String text) {
-        if (text.startsWith(BESIDE + ":")) {
-            return beside(Neighbour.of(text.substring(BESIDE.length() + 1)));
+        if (text.startsWith(BESIDE)) {
+            return beside(Neighbour.of(text.substring(BESIDE.length())));
         }
         Optional<ScenarioKind> kind = ScenarioKind.of(text.split(":", 2)[0]);
         boolean production = kind.filter(ScenarioKind::isProduction).isPresent();
-        Matcher form =
-                (production ? PRODUCTION_FORM : FORM).matcher(SHORT_FORMS.getOrDefault(text, text));
+        Matcher form = (production ? PRODUCTION_FORM : FORM).matcher(text);
         if (kind.isEmpty()
                 || !form.matches()
                 || (form.group(4) != null && kind.get().size().isEmpty())) {
+            String right =
+                    production ? "ROUND_TRIP_MS:LOAD[:VALUE_BYTES]" : "MEMBERS:IN_FLIGHT[:SIZE]";
             throw new IllegalArgumentException(
-                    "a scenario is %s, not %s; %s"
-                            .formatted(
-                                    production
-                                            ? "KIND:ROUND_TRIP_MS:LOAD[:VALUE_BYTES]"
-                                            : "KIND:MEMBERS:IN_FLIGHT[:SIZE]",
-                                    text,
-                                    kinds()));
+                    "a scenario is KIND:%s, not %s; %s".formatted(right, text, kinds()));
         }
         int first = Integer.parseInt(form.group(2));
-        return new Scenario(
-                kind.get(),
-                production ? PRODUCTION_MEMBERS : first,
-                Integer.parseInt(form.group(3)),
-                form.group(4) == null ? kind.get().defaultSize : Integer.parseInt(form.group(4)),
-                production ? first : 0,
-                Neighbour.NOBODY);
+        int load = Integer.parseInt(form.group(3));
+        int size = form.group(4) == null ? kind.get().defaultSize : Integer.parseInt(form.group(4));
+        return production
+                ? new Scenario(kind.get(), PRODUCTION_MEMBERS, load, size, first, Neighbour.NOBODY)
+                : new Scenario(kind.get(), first, load, size, 0, Neighbour.NOBODY);
     }
 
     /// Lists the kinds and the units of their sizes, for messages.
-    public static String kinds() {
+    private static String kinds() {
         return Arrays.stream(ScenarioKind.values())
                 .map(kind -> kind.word() + kind.size().map(what -> " (" + what + ")").orElse(""))
                 .collect(Collectors.joining(", ", "kinds (with the unit of SIZE): ", ""));

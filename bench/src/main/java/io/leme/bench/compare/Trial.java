@@ -18,7 +18,7 @@ import java.util.Optional;
 
 /// One measurement on a running cluster: its conditions, and the figures that a workload reports.
 public final class Trial {
-    public final ResourceMeter meter;
+    final ResourceMeter meter;
     final LocalCluster cluster;
     final Connections connections;
     final Pace pace;
@@ -85,6 +85,16 @@ public final class Trial {
     public Trial put(Figure figure, double value) {
         figures.put(figure, value);
         return this;
+    }
+
+    /// Keeps the highest value of a figure.
+    void raise(Figure figure, double value) {
+        figures.merge(figure, value, Math::max);
+    }
+
+    /// The CPU time of the servers during the measurement, as a percentage of one core.
+    public double cpuPercent() {
+        return 100 * meter.cpuSeconds() / meter.seconds();
     }
 
     Trial putMillis(Figure figure, Duration time) {

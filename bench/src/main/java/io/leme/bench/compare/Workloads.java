@@ -70,7 +70,8 @@ final class Workloads {
             case CATCH_UP -> WatchWorkloads.catchUp(tested, KEYS, size, closer);
             case STALLED_WATCH -> trial -> WatchWorkloads.stalled(trial, KEYS);
             case WATCHERS -> trial -> WatchWorkloads.ofOneKeyEach(trial, size);
-            case LARGE -> trial -> new LargeStoreRun(trial, size, progress).run();
+            case LARGE ->
+                    trial -> new LargeStoreRun(trial, LargeStoreRun.keys(size), progress).run();
             case FAILOVER -> trial -> new MemberChanges(trial, puts, progress).killLeaders(size);
             case MOVE_LEADER -> trial -> new MemberChanges(trial, puts, progress).moveLeader(size);
             case START -> Workloads::idle;
@@ -168,7 +169,7 @@ final class Workloads {
         once.recordValue(ready.toNanos());
         trial.reportOnly(new Measurement(1, ready.toNanos() / 1e9, once, 0, Optional.empty()))
                 .putMillis(Figure.READY, ready)
-                .put(Figure.IDLE_CPU, 100 * trial.meter.cpuSeconds() / trial.meter.seconds());
+                .put(Figure.IDLE_CPU, trial.cpuPercent());
     }
 
     /// Reports the rates in the first, third and last sixth of the time, because a JVM that has

@@ -38,7 +38,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Sends one put at a time to three members with TLS, and counts the resources used per put.
-public final class CostRun {
+final class CostRun {
     private static final int MEMBERS = 3;
     private static final int KEYS = 100;
     private static final int FIRST_PUTS = 1200;
@@ -76,7 +76,7 @@ public final class CostRun {
     /// follower.
     ///
     /// @param puts for each column, after half as many that are not counted
-    public static List<Map<String, String>> measure(
+    static List<Map<String, String>> measure(
             List<Integer> valueSizes,
             int puts,
             Duration warmUp,

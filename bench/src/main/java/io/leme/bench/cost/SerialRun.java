@@ -30,7 +30,7 @@ import java.util.Map;
 ///
 /// Each member has a watcher of all writes. The load comes in rounds, and a compaction after each
 /// removes the round before, so the sweep removes one version for each put.
-public final class SerialRun {
+final class SerialRun {
     private static final int MEMBERS = 3;
     private static final int GATEWAY_CONNECTIONS = 6;
     private static final int IN_FLIGHT = 256;
@@ -57,7 +57,7 @@ public final class SerialRun {
     ///
     /// @param phases each lasts for at least one round
     /// @param roundPuts at least 20
-    public static List<Map<String, String>> measure(
+    static List<Map<String, String>> measure(
             Phases phases, int roundPuts, List<String> javaOptions, Path parent)
             throws IOException, InterruptedException {
         try (var tested =

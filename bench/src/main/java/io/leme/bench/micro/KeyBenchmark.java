@@ -1,7 +1,6 @@
 package io.leme.bench.micro;
 
 import com.google.protobuf.ByteString;
-import io.leme.client.LemeClient;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.http.GrpcProtocol;
 import io.leme.gateway.http.Handler;
@@ -49,7 +48,7 @@ public class KeyBenchmark extends Microbenchmark {
     @Setup
     public void open() throws IOException, InterruptedException {
         var parts = new GatewayParts(WATCHED_KINDS, closer);
-        LemeClient store = closer.add(closer.add(new EchoStore()).client());
+        var store = EchoStore.start(closer);
         var calls = new KeyCalls(store, true, WorkGate.NONE, parts.memory, () -> false);
         // The clock runs fast enough for the limit of written bytes.
         var context =

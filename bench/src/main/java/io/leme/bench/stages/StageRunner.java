@@ -1,5 +1,6 @@
 package io.leme.bench.stages;
 
+import io.leme.bench.stages.StageResults.StageCost;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
+import io.leme.bench.command.BenchCommands;
+import io.leme.common.cli.CommandLine;
 import io.leme.fixtures.Programs;
-import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
@@ -15,12 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("process")
 class ComparisonTest {
@@ -35,6 +37,16 @@ class ComparisonTest {
                 List.of(
                         ServerProgram.leme(ShortLivedJvm.options()),
                         ServerProgram.ceiling(ShortLivedJvm.options())));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"--rounds 0", "--rate -1", "--duration 0s", "--ramp -1s", "--warm-up -1s"})
+    void aWrongFlagIsRefusedBeforeAnyServerStarts(String flag) {
+        CommandLine line = line(flag, directory);
+
+        assertThatThrownBy(() -> new Comparison(line, List.of(), new ResultCollector(_ -> {})))
+                .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
@@ -167,16 +179,14 @@ class ComparisonTest {
 
     private Comparison comparison(
             List<ServerProgram> programs, Duration warmUp, Consumer<String> progress) {
-        ComparisonPlan plan =
-                new ComparisonPlan(
-                        2,
-                        warmUp,
-                        Map.of(),
-                        Duration.ofMillis(50),
-                        MEASURE,
-                        0,
-                        Network.PLAIN,
-                        directory);
-        return new Comparison(programs, plan, new ResultCollector(progress));
+        String flags =
+                "--rounds 2 --ramp 50ms --duration %dms --warm-up %dms"
+                        .formatted(MEASURE.toMillis(), warmUp.toMillis());
+        return new Comparison(line(flags, directory), programs, new ResultCollector(progress));
+    }
+
+    static CommandLine line(String flags, Path directory) {
+        String words = "compare --warm-up-of none=0 %s --temp-dir %s".formatted(flags, directory);
+        return CommandLine.parse(BenchCommands.BENCH, List.of(words.split(" "))).check();
     }
 }

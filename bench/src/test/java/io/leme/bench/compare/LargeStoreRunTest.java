@@ -3,16 +3,13 @@ package io.leme.bench.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,20 +42,11 @@ class LargeStoreRunTest {
     }
 
     private Results run(String scenario, List<String> progress) throws InterruptedException {
-        ComparisonPlan plan =
-                new ComparisonPlan(
-                        1,
-                        Duration.ofMillis(100),
-                        Map.of(),
-                        Duration.ZERO,
-                        Duration.ofMillis(200),
-                        0,
-                        Network.PLAIN,
-                        directory);
+        var line = ComparisonTest.line("--rounds 1 --warm-up 100ms --duration 200ms", directory);
         List<ServerProgram> leme = List.of(ServerProgram.leme(ShortLivedJvm.options()));
         List<Scenario> one = List.of(Scenario.parse(scenario));
         var results = new ResultCollector(progress::add);
-        new Comparison(leme, plan, results).run(one, () -> {});
+        new Comparison(line, leme, results).run(one, () -> {});
         return results.results("a test");
     }
 }

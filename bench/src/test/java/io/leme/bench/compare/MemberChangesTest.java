@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.Sample;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,18 +70,9 @@ class MemberChangesTest {
     }
 
     private Results run(String scenario, Consumer<String> progress) throws InterruptedException {
-        ComparisonPlan plan =
-                new ComparisonPlan(
-                        1,
-                        Duration.ZERO,
-                        Map.of(),
-                        Duration.ZERO,
-                        Duration.ofMillis(200),
-                        0,
-                        Network.PLAIN,
-                        directory);
+        var line = ComparisonTest.line("--rounds 1 --warm-up 0s --duration 200ms", directory);
         var results = new ResultCollector(progress);
-        new Comparison(List.of(ServerProgram.leme(ShortLivedJvm.options())), plan, results)
+        new Comparison(line, List.of(ServerProgram.leme(ShortLivedJvm.options())), results)
                 .run(List.of(Scenario.parse(scenario)), () -> {});
         return results.results("a test");
     }

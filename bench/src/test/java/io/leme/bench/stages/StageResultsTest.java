@@ -2,6 +2,7 @@ package io.leme.bench.stages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.bench.stages.StageResults.StageCost;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ final class StageResultsTest {
                                 PathStage.DECODE,
                                 new StageCost(15, 1, 3000)));
 
-        assertThat(StageTable.ofChanges(EARLIER, now))
+        assertThat(now.changesSince(EARLIER))
                 .isEqualToNormalizingWhitespace(
                         """
                         baseline: old

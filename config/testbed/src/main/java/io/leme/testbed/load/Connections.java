@@ -10,6 +10,7 @@ import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
 import io.leme.common.tls.IdentityKeyManager;
 import io.leme.wire.rpc.CompactionRequest;
+import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -25,12 +26,12 @@ import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /// A fixed number of gRPC connections, assigned to the endpoints in turn. Callbacks run on the
 /// event loop of the connection; there are as many event loops as processors.
@@ -41,23 +42,16 @@ public final class Connections implements AutoCloseable {
     private final EventLoopGroup loops;
     private final List<ManagedChannel> channels;
 
-    private Connections(Target target, EventLoopGroup loops, List<ManagedChannel> channels) {
+    private Connections(Target target, int count) {
+        int threads = Math.min(count, Runtime.getRuntime().availableProcessors());
+        var names = new DefaultThreadFactory("bench-loop", true);
         this.target = target;
-        this.loops = loops;
-        this.channels = List.copyOf(channels);
+        this.loops = new MultiThreadIoEventLoopGroup(threads, names, NioIoHandler.newFactory());
+        this.channels = IntStream.range(0, count).mapToObj(this::channel).toList();
     }
 
     public static Connections open(Target target, int count) {
-        EventLoopGroup loops =
-                new MultiThreadIoEventLoopGroup(
-                        Math.min(count, Runtime.getRuntime().availableProcessors()),
-                        new DefaultThreadFactory("bench-loop", true),
-                        NioIoHandler.newFactory());
-        List<ManagedChannel> channels = new ArrayList<>();
-        for (int i = 0; i < count; i++) {
-            channels.add(channel(endpoint(target, i), target, loops));
-        }
-        return new Connections(target, loops, channels);
+        return new Connections(target, count);
     }
 
     /// The number of endpoints that have a connection.
@@ -65,11 +59,13 @@ public final class Connections implements AutoCloseable {
         return Math.min(channels.size(), target.endpoints().size());
     }
 
-    private static URI endpoint(Target target, int number) {
+    /// The endpoint of the connection with this number.
+    public URI endpoint(int number) {
         return target.endpoints().get(number % target.endpoints().size());
     }
 
-    private static ManagedChannel channel(URI endpoint, Target target, EventLoopGroup loops) {
+    private ManagedChannel channel(int number) {
+        URI endpoint = endpoint(number);
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(endpoint.getHost(), endpoint.getPort())
                         .channelType(NioSocketChannel.class)
@@ -77,14 +73,12 @@ public final class Connections implements AutoCloseable {
                         .directExecutor()
                         .disableRetry()
                         .maxInboundMessageSize(MAX_RESPONSE_BYTES);
-        return tls(endpoint, target)
-                .map(builder::sslContext)
-                .orElseGet(builder::usePlaintext)
-                .build();
+        return tls(number).map(builder::sslContext).orElseGet(builder::usePlaintext).build();
     }
 
-    private static Optional<SslContext> tls(URI endpoint, Target target) {
-        if (!"https".equals(endpoint.getScheme())) {
+    /// The TLS settings for that endpoint; empty for plaintext.
+    public Optional<SslContext> tls(int number) {
+        if (!"https".equals(endpoint(number).getScheme())) {
             return Optional.empty();
         }
         SslContextBuilder tls = GrpcSslContexts.forClient();
@@ -113,16 +107,6 @@ public final class Connections implements AutoCloseable {
         }
     }
 
-    /// The endpoint of the connection with this number.
-    public URI endpoint(int number) {
-        return endpoint(target, number);
-    }
-
-    /// The TLS settings for that endpoint; empty for plaintext.
-    public Optional<SslContext> tls(int number) {
-        return tls(endpoint(number), target);
-    }
-
     public EventLoopGroup eventLoops() {
         return loops;
     }
@@ -142,6 +126,12 @@ public final class Connections implements AutoCloseable {
 
     public MaintenanceGrpc.MaintenanceBlockingStub maintenance(Duration timeout) {
         return MaintenanceGrpc.newBlockingStub(get(0)).withDeadlineAfter(timeout);
+    }
+
+    /// Deletes the keys with numbers below `end` in one revision, and returns how many there were.
+    public long delete(KeyGenerator keys, int end, Duration timeout) {
+        var request = DeleteRangeRequest.newBuilder().setKey(keys.at(0)).setRangeEnd(keys.at(end));
+        return kv(timeout).deleteRange(request.build()).getDeleted();
     }
 
     /// Returns when the first member has physically deleted the compacted revisions.

@@ -66,9 +66,9 @@ public enum Figure {
     DRIVER_CPU("driverCpuMicros", "driver CPU", "us per operation", Better.LESS),
     OTHERS_CPU("othersCpuPercent", "CPU of idle others", "% of a core", Better.LESS);
 
-    private final String key;
-    private final String heading;
-    private final String unit;
+    final String key;
+    final String heading;
+    final String unit;
     private final Better better;
 
     private enum Better {
@@ -81,18 +81,6 @@ public enum Figure {
         this.heading = heading;
         this.unit = unit;
         this.better = better;
-    }
-
-    public String key() {
-        return key;
-    }
-
-    public String heading() {
-        return heading;
-    }
-
-    public String unit() {
-        return unit;
     }
 
     /// The heading with the unit.

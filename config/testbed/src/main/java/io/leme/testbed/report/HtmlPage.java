@@ -80,7 +80,7 @@ public final class HtmlPage {
         var charts = new ResultCharts(results);
         var cards =
                 results.figures(scenario).stream()
-                        .map(figure -> card(figure, figure.unit(), charts.bars(scenario, figure)));
+                        .map(figure -> card(figure, figure.unit, charts.bars(scenario, figure)));
         return section(scenario, cards.toArray(String[]::new))
                 + "<div class='card wide'><h3>latency by percentile<span>ms</span></h3>%s</div>"
                         .formatted(charts.latencies(scenario));
@@ -93,7 +93,7 @@ public final class HtmlPage {
 
     private static String card(Figure figure, String unit, String svg) {
         return "<div class='card'><h3>%s<span>%s, %s is better</span></h3>%s</div>"
-                .formatted(figure.heading(), unit, figure.moreIsBetter() ? "more" : "less", svg);
+                .formatted(figure.heading, unit, figure.moreIsBetter() ? "more" : "less", svg);
     }
 
     private static String sweepSections(Results results) {

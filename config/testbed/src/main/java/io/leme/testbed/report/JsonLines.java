@@ -26,7 +26,7 @@ public final class JsonLines {
         for (Figure figure : results.figures(sample.scenario())) {
             Double value = sample.figures().get(figure);
             if (value != null && Double.isFinite(value)) {
-                line.put(figure.key(), new BigDecimal(value).round(DIGITS));
+                line.put(figure.key, new BigDecimal(value).round(DIGITS));
             }
         }
         line.put("operations", sample.measurement().operations());

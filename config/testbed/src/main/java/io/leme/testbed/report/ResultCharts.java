@@ -51,7 +51,7 @@ record ResultCharts(Results results) {
             }
             y += ROW;
         }
-        return svg.image(LineChart.NARROW, y, figure.heading());
+        return svg.image(LineChart.NARROW, y, figure.heading);
     }
 
     /// Milliseconds by percentile, with all rounds merged.

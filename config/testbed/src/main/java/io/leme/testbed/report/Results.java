@@ -1,5 +1,6 @@
 package io.leme.testbed.report;
 
+import io.leme.testbed.load.Measurement;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -55,16 +56,11 @@ public record Results(String machine, List<Sample> samples, List<String> problem
     }
 
     public Optional<String> failures(String scenario, String server) {
-        long failed =
-                of(scenario, server).stream().mapToLong(s -> s.measurement().failures()).sum();
-        if (failed == 0) {
-            return Optional.empty();
-        }
-        String first =
-                of(scenario, server).stream()
-                        .flatMap(sample -> sample.measurement().firstFailure().stream())
-                        .findFirst()
-                        .orElse("?");
-        return Optional.of(failed + " failed, first: " + first);
+        var rounds = of(scenario, server).stream().map(Sample::measurement).toList();
+        long failed = rounds.stream().mapToLong(Measurement::failures).sum();
+        return rounds.stream()
+                .flatMap(round -> round.firstFailure().stream())
+                .findFirst()
+                .map(first -> failed + " failed, first: " + first);
     }
 }

@@ -18,7 +18,7 @@ public final class TextTable {
 
     public static String of(Results results) {
         if (Boolean.getBoolean(MARKDOWN_PROPERTY)) {
-            return inOneTable(results);
+            return ofSteps(results);
         }
         String tables =
                 results.scenarios().stream()
@@ -27,27 +27,25 @@ public final class TextTable {
         return tables + problems(results);
     }
 
-    /// The results of one server as one table, with a row for each step of its run.
+    /// A row for each step or scenario, and for each server if there are several.
     public static String ofSteps(Results results) {
-        if (results.samples().isEmpty()) {
-            return problems(results);
-        }
-        String server = results.servers().getFirst();
+        List<String> servers = results.servers();
         List<Figure> figures = results.figures();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(heading(server, figures));
+        rows.add(heading(servers.size() == 1 ? servers.getFirst() : "scenario: server", figures));
         for (String scenario : results.scenarios()) {
-            List<Sample> samples = results.of(scenario, server);
-            rows.add(
-                    cells(
-                            scenario,
-                            figures,
-                            figure -> {
-                                double median = figure.over(samples).median();
-                                return Double.isFinite(median) ? Spread.format(median) : "";
-                            }));
+            for (String server : results.servers(scenario)) {
+                List<Sample> rounds = results.of(scenario, server);
+                String name = servers.size() == 1 ? scenario : scenario + ": " + server;
+                rows.add(cells(name, figures, figure -> shortCell(figure.over(rounds))));
+            }
         }
-        return layOut(rows) + problems(results);
+        return (servers.isEmpty() ? "" : layOut(rows)) + failuresAndProblems(results);
+    }
+
+    private static String shortCell(Spread spread) {
+        String median = Double.isFinite(spread.median()) ? Spread.format(spread.median()) : "";
+        return spread.least() < spread.greatest() ? cell(spread) : median;
     }
 
     /// The results of one server, with a column for each step of its run.
@@ -61,18 +59,6 @@ public final class TextTable {
             columns.add(column);
         }
         return ofColumns(columns) + failuresAndProblems(results);
-    }
-
-    /// A row for each scenario and server.
-    static String inOneTable(Results results) {
-        List<Figure> figures = results.figures().stream().filter(each -> !each.isCheck()).toList();
-        List<List<String>> rows = new ArrayList<>(List.of(heading("scenario: server", figures)));
-        for (String scenario : results.scenarios()) {
-            for (String server : results.servers(scenario)) {
-                rows.add(row(scenario + ": " + server, figures, results.of(scenario, server)));
-            }
-        }
-        return layOut(rows) + failuresAndProblems(results);
     }
 
     private static String failuresAndProblems(Results results) {
@@ -94,7 +80,8 @@ public final class TextTable {
         rows.add(heading("server", figures));
         List<String> servers = results.servers(scenario);
         for (String server : servers) {
-            rows.add(row(server, figures, results.of(scenario, server)));
+            List<Sample> rounds = results.of(scenario, server);
+            rows.add(cells(server, figures, figure -> cell(figure.over(rounds))));
         }
         for (String other : servers.subList(1, servers.size())) {
             rows.add(ratios(results, scenario, servers.getFirst(), other));
@@ -109,10 +96,6 @@ public final class TextTable {
 
     private static List<String> heading(String first, List<Figure> figures) {
         return cells(first, figures, Figure::label);
-    }
-
-    private static List<String> row(String first, List<Figure> figures, List<Sample> rounds) {
-        return cells(first, figures, figure -> cell(figure.over(rounds)));
     }
 
     public static String cell(Spread spread) {
@@ -136,13 +119,13 @@ public final class TextTable {
     }
 
     private static String failures(Results results, String scenario, String prefix) {
-        return results.servers(scenario).stream()
-                .flatMap(server ->
-                        results
-                                .failures(scenario, server)
-                                .map(what -> "  ! %s%s: %s%n".formatted(prefix, server, what))
-                                .stream())
-                .collect(Collectors.joining());
+        var text = new StringBuilder();
+        for (String server : results.servers(scenario)) {
+            results.failures(scenario, server)
+                    .ifPresent(
+                            what -> text.append("  ! %s%s: %s%n".formatted(prefix, server, what)));
+        }
+        return text.toString();
     }
 
     /// Aligns the cells of rows of equal length in columns.

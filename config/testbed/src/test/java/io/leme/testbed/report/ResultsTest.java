@@ -85,7 +85,7 @@ class ResultsTest {
 
     @Test
     void oneTableHasARowForEachScenarioAndServer() {
-        assertThat(TextTable.inOneTable(results))
+        assertThat(TextTable.ofSteps(results))
                 .containsSubsequence(
                         "put: leme", "2,000 [1,000-3,000]", "put: etcd", "watch: leme", "! count");
     }

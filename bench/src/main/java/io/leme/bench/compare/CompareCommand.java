@@ -1,19 +1,14 @@
-package io.leme.bench;
+package io.leme.bench.compare;
 
-import io.leme.bench.compare.Comparison;
-import io.leme.bench.compare.ComparisonPlan;
-import io.leme.bench.compare.Scenario;
 import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
-import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.HtmlPage;
 import io.leme.testbed.report.JsonLines;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.TextTable;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,38 +19,17 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Runs `leme bench compare`: the same load on Leme, etcd and a no-op server, in turn.
-record CompareCommand(CommandLine line) implements BenchCommand {
+public record CompareCommand(CommandLine line) implements BenchCommand {
     private static final String PAGE = "index.html";
-    private static final String DEFAULT_SCENARIOS =
-            "open:2:100:3000,open:2:300:3000,open:2:1000:3000,open:2:300:300,open:2:300:30000,"
-                    + "open:10:1000:3000,open:40:500:3000,rolling-restart,put:3:256,get:3:256,"
-                    + "watch:3:8:100";
 
-    int run() throws InterruptedException {
-        Map<String, Duration> warmUps =
-                byName(
-                        "--warm-up-of",
-                        line.list("--warm-up-of"),
-                        text -> Duration.ofNanos((long) (Double.parseDouble(text) * 1e9)));
-        var plan =
-                new ComparisonPlan(
-                        line.number("--rounds"),
-                        line.seconds("--warm-up"),
-                        warmUps,
-                        line.seconds("--ramp"),
-                        line.seconds("--duration"),
-                        line.decimal("--rate"),
-                        line.isOn("--tls") ? Network.TLS : Network.PLAIN,
-                        tempDirectory());
+    public int run() throws InterruptedException {
         List<ServerProgram> programs = contenders();
-        List<Scenario> scenarios =
+        var scenarios =
                 Scenario.parseAll(
-                        line.isGiven("--scenarios")
-                                ? line.list("--scenarios")
-                                : List.of(DEFAULT_SCENARIOS.split(",")));
+                        line.isGiven("--scenarios") ? line.list("--scenarios") : Scenario.COMMON);
         var collector = new ResultCollector(System.err::println);
         String machine = machine() + "; " + conditions(programs);
-        new Comparison(programs, plan, collector)
+        new Comparison(line, programs, collector)
                 .run(scenarios, () -> save(collector.results(machine)));
         Results results = collector.results(machine);
         System.out.print(text(results));
@@ -77,7 +51,7 @@ record CompareCommand(CommandLine line) implements BenchCommand {
     }
 
     private List<ServerProgram> contenders() {
-        Map<String, String> etcds = byName("--etcd", line.all("--etcd"), path -> path);
+        Map<String, String> etcds = byName(line, "--etcd", line.all("--etcd"), path -> path);
         List<String> names = new ArrayList<>(line.list("--contenders"));
         names.addAll(etcds.keySet().stream().filter(name -> !names.contains(name)).toList());
         etcds.putIfAbsent("etcd", "etcd");
@@ -101,8 +75,8 @@ record CompareCommand(CommandLine line) implements BenchCommand {
     }
 
     /// Parses entries of the form `NAME=VALUE`.
-    private <T> Map<String, T> byName(
-            String flag, List<String> entries, Function<String, T> parser) {
+    static <T> Map<String, T> byName(
+            CommandLine line, String flag, List<String> entries, Function<String, T> parser) {
         Map<String, T> values = new LinkedHashMap<>();
         for (String entry : entries) {
             String[] parts = entry.split("=", 2);

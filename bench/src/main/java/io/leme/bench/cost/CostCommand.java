@@ -1,7 +1,5 @@
-package io.leme.bench;
+package io.leme.bench.cost;
 
-import io.leme.bench.cost.CostRun;
-import io.leme.bench.cost.SerialRun;
 import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ProcFiles;
@@ -13,10 +11,10 @@ import java.util.List;
 
 /// `leme bench cost`. It reports counts, because they are reproducible on a noisy machine, where
 /// times are not. The times of the serial threads follow.
-record CostCommand(CommandLine line) implements BenchCommand {
+public record CostCommand(CommandLine line) implements BenchCommand {
     private static final int ROUND_PUTS = 20_000;
 
-    int run() throws IOException, InterruptedException {
+    public int run() throws IOException, InterruptedException {
         int puts = line.number("--puts");
         List<Integer> sizes = line.list("--value-sizes", Integer::valueOf);
         if (puts < 1 || sizes.stream().anyMatch(bytes -> bytes < 1 || bytes > MAX_VALUE_BYTES)) {
@@ -31,12 +29,8 @@ record CostCommand(CommandLine line) implements BenchCommand {
         var counts = CostRun.measure(sizes, puts, warmUp, javaOptions(), tempDirectory());
         System.out.printf("%s%n%s", machine(), TextTable.ofColumns(counts));
         if (duration.isPositive()) {
-            var times =
-                    SerialRun.measure(
-                            new Phases(warmUp, duration),
-                            ROUND_PUTS,
-                            javaOptions(),
-                            tempDirectory());
+            var phases = new Phases(warmUp, duration);
+            var times = SerialRun.measure(phases, ROUND_PUTS, javaOptions(), tempDirectory());
             System.out.printf("%n%s", TextTable.ofColumns(times));
         }
         return 0;
