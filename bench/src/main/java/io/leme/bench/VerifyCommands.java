@@ -5,6 +5,7 @@ import ch.qos.logback.classic.Logger;
 import io.leme.bench.run.BenchCommand;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.RoundPlan;
 import io.leme.bench.verify.gateway.GatewayRound;
 import io.leme.bench.verify.matrix.CalmRun;
 import io.leme.bench.verify.matrix.FaultMatrix;
@@ -13,6 +14,7 @@ import io.leme.bench.verify.matrix.MatrixPlan;
 import io.leme.bench.verify.matrix.MatrixReport;
 import io.leme.bench.verify.matrix.VictimRole;
 import io.leme.bench.verify.store.StoreRound;
+import io.leme.bench.verify.store.SwitchCounts;
 import io.leme.bench.verify.store.SwitchRound;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ServerProgram;
@@ -58,13 +60,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
             return switches(store, line.isGiven("--members") ? sizes : List.of(1, 3));
         }
         return run(
-                new StoreRound(
-                        store,
-                        sizes,
-                        possibleKinds(store),
-                        line.number("--rate"),
-                        line.seconds("--bound"),
-                        line.isOn("--every-kind")),
+                new StoreRound(store, sizes, possibleKinds(store), line.isOn("--every-kind")),
                 store.title());
     }
 
@@ -81,31 +77,20 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         if (kinds.removeAll(REPLACEMENTS) && line.isGiven("--faults")) {
             line.problem("--switches excludes the faults " + REPLACEMENTS);
         }
-        var settings =
-                new SwitchRound.Settings(
-                        first,
-                        leme,
-                        ServerProgram.lemePromoteCommand(javaOptions()),
-                        sizes,
-                        kinds,
-                        line.number("--rate"),
-                        line.seconds("--bound"));
+        var total = new SwitchCounts();
+        List<String> promote = ServerProgram.lemePromoteCommand(javaOptions());
+        var standby = new StoreRound(leme, sizes, kinds, false);
         return run(
-                new SwitchRound(settings, switches, System.err::println),
+                new SwitchRound(standby, first, promote, switches, total),
                 "switches that begin at " + first.title());
     }
 
     int gateway() throws IOException, InterruptedException {
-        List<GatewayFaultKind> kinds = line.choices("--faults", GatewayFaultKind.class);
+        List<GatewayFaultKind> given = line.choices("--faults", GatewayFaultKind.class);
+        var kinds = given.isEmpty() ? EnumSet.allOf(GatewayFaultKind.class) : Set.copyOf(given);
         boolean memberFaults = line.isOn("--member-faults") && !line.isOn("--no-member-faults");
-        return run(
-                new GatewayRound(
-                        javaOptions(),
-                        memberFaults ? MEMBER_FAULTS : Set.of(),
-                        kinds.isEmpty() ? EnumSet.allOf(GatewayFaultKind.class) : Set.copyOf(kinds),
-                        line.number("--rate"),
-                        line.seconds("--bound")),
-                "Leme's gateway and store");
+        var round = new GatewayRound(javaOptions(), memberFaults ? MEMBER_FAULTS : Set.of(), kinds);
+        return run(round, "Leme's gateway and store");
     }
 
     int matrix() throws IOException, InterruptedException {
@@ -202,18 +187,21 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
                 line.isGiven("--seed")
                         ? line.longNumber("--seed")
                         : new SplittableRandom().nextInt(1_000_000_000);
-        var plan =
-                new FaultCampaign.CampaignPlan(
+        boolean unlimited = hasSwitches() && !line.isGiven("--duration");
+        Duration total = unlimited ? UNLIMITED : line.seconds("--duration");
+        Duration bound = line.seconds("--bound");
+        var first =
+                new RoundPlan(
                         seed,
-                        hasSwitches() && !line.isGiven("--duration")
-                                ? UNLIMITED
-                                : line.seconds("--duration"),
                         line.seconds("--round"),
-                        tempDirectory(),
-                        outputDirectory());
-        CampaignReport report =
-                new FaultCampaign(round, plan, System.err::println).run(subject + "; " + machine());
-        round.totals().ifPresent(System.out::println);
+                        line.number("--rate"),
+                        bound,
+                        tempDirectory());
+        var campaign = new FaultCampaign(round, first, outputDirectory(), System.err::println);
+        CampaignReport report = campaign.run(total, subject + "; " + machine());
+        if (round instanceof SwitchRound switches) {
+            System.out.println(switches.total());
+        }
         System.out.println(report.faultSummary());
         System.out.println(report.verdict());
         System.out.println("Report: " + outputDirectory().resolve("verify.html"));

@@ -1,26 +1,39 @@
 package io.leme.bench.verify;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
+import java.util.random.RandomGenerator;
 
 /// Runs each client of a round on a virtual thread. An exception in a client fails the round.
 public final class ClientThreads {
-    private final RoundRecorder recorder;
-    private final List<Thread> threads = new ArrayList<>();
+    private final RoundContext round;
+    private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile boolean stopped;
 
     public interface Step {
         void run() throws InterruptedException;
     }
 
-    public ClientThreads(RoundRecorder recorder) {
-        this.recorder = recorder;
+    ClientThreads(RoundContext round) {
+        this.round = round;
     }
 
     /// Starts a client that repeats a step until it is stopped.
     public void repeat(Step step) {
         threads.add(Thread.ofVirtual().name("verify-client").start(() -> run(step)));
+    }
+
+    /// Starts a client that waits before each step, for a random time with this mean.
+    public void repeat(Duration pause, Step step) {
+        RandomGenerator random = round.newRandom();
+        repeat(() -> {
+            LockSupport.parkNanos(random.nextLong(1 + 2 * pause.toNanos()));
+            if (!stopped) {
+                step.run();
+            }
+        });
     }
 
     private void run(Step step) {
@@ -31,7 +44,7 @@ public final class ClientThreads {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (RuntimeException e) {
-            recorder.addViolation("answers", "a client has failed: " + e);
+            round.addViolation(Guarantee.ANSWERS, "a client has failed: %s", e);
         }
     }
 

@@ -15,6 +15,10 @@ public final class LatencySeries {
 
     /// Latencies are those of answered operations.
     record Slot(long answered, long failed, long totalNanos, long longestNanos) {
+        long total() {
+            return answered + failed;
+        }
+
         Slot plus(Slot other) {
             return new Slot(
                     answered + other.answered,

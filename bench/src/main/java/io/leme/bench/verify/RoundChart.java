@@ -1,5 +1,7 @@
 package io.leme.bench.verify;
 
+import io.leme.bench.verify.LatencySeries.Slot;
+import io.leme.bench.verify.RoundReport.FaultSpan;
 import io.leme.testbed.report.Svg;
 import java.util.List;
 import java.util.NavigableMap;
@@ -17,7 +19,7 @@ final class RoundChart {
     private static final int DECADES = 4;
 
     private final RoundReport round;
-    private final NavigableMap<Long, LatencySeries.Slot> slots;
+    private final NavigableMap<Long, Slot> slots;
     private final List<String> kinds;
     private final double seconds;
     private final Svg svg = new Svg();
@@ -26,13 +28,9 @@ final class RoundChart {
         this.round = round;
         this.slots = round.operations().slots();
         this.kinds = round.faults().stream().map(FaultSpan::kind).distinct().sorted().toList();
-        this.seconds =
-                Math.max(
-                        secondsOf(slots.isEmpty() ? 1 : slots.lastKey() + 1),
-                        round.faults().stream()
-                                .mapToDouble(fault -> round.secondsAt(fault.toNanos()))
-                                .max()
-                                .orElse(0));
+        double last = secondsOf(slots.isEmpty() ? 1 : slots.lastKey() + 1);
+        var ends = round.faults().stream().mapToDouble(its -> round.secondsAt(its.toNanos()));
+        this.seconds = ends.reduce(last, Math::max);
     }
 
     String svg() {
@@ -68,15 +66,11 @@ final class RoundChart {
     }
 
     private void drawThroughput(int base) {
-        long most =
-                slots.values().stream()
-                        .mapToLong(slot -> slot.answered() + slot.failed())
-                        .max()
-                        .orElse(1);
+        long most = slots.values().stream().mapToLong(Slot::total).max().orElse(1);
         label(most + " operations", base - PANEL + 10);
         label("0", base);
         slots.forEach((number, slot) -> {
-            bar("c1", number, base, (double) (slot.answered() + slot.failed()) / most);
+            bar("c1", number, base, (double) slot.total() / most);
             bar("c0", number, base, (double) slot.answered() / most);
         });
     }

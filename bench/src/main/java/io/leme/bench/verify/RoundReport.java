@@ -1,35 +1,34 @@
 package io.leme.bench.verify;
 
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 
 /// The report on one cluster.
 ///
 /// @param cluster its description, such as `3 members`
-/// @param longestRecovery the longest wait for service while it was due
+/// @param longestRecoveryNanos the longest wait for service while it was due
+/// @param violations in the order of time
 public record RoundReport(
         long seed,
         String cluster,
         LatencySeries operations,
         List<FaultSpan> faults,
-        Duration longestRecovery,
+        long longestRecoveryNanos,
         List<GuaranteeViolation> violations,
         List<InjectedAnomaly> anomalies) {
     /// One wrong revision can make thousands of answers wrong.
     private static final int MAX_SHOWN_VIOLATIONS = 10;
 
-    public RoundReport {
-        faults = List.copyOf(faults);
-        violations =
-                violations.stream()
-                        .sorted(Comparator.comparingLong(GuaranteeViolation::nanos))
-                        .toList();
-        anomalies = List.copyOf(anomalies);
-    }
+    /// A fault from its beginning to its end.
+    ///
+    /// @param target the servers or links that it has affected
+    public record FaultSpan(String kind, String target, long fromNanos, long toNanos) {}
+
+    /// @param nanos when the guarantee was broken
+    public record GuaranteeViolation(Guarantee guarantee, long nanos, String text) {}
+
+    /// Whether the checks detected an error that was injected into a copy of a real history.
+    public record InjectedAnomaly(String name, boolean detected) {}
 
     public boolean passed() {
         return violations.isEmpty() && anomalies.stream().allMatch(InjectedAnomaly::detected);
@@ -43,33 +42,28 @@ public record RoundReport(
     }
 
     String counts() {
-        return String.format(
-                Locale.ROOT,
+        return MessageText.format(
                 "%,d operations answered, %,d failed, %d faults, longest recovery %.1f s, %s",
                 operations.answered(),
                 operations.failed(),
                 faults.size(),
-                longestRecovery.toMillis() / 1e3,
+                longestRecoveryNanos / 1e9,
                 violations.isEmpty() ? "no violation" : "VIOLATIONS: " + violations.size());
     }
 
     List<String> problems() {
-        return Stream.concat(
-                        violations.stream().limit(MAX_SHOWN_VIOLATIONS).map(this::describe),
-                        anomalies.stream()
-                                .filter(anomaly -> !anomaly.detected())
-                                .map(anomaly ->
-                                        "an injected anomaly was not detected: " + anomaly.name()))
-                .toList();
+        var lines = new ArrayList<String>();
+        violations.stream().limit(MAX_SHOWN_VIOLATIONS).map(this::describe).forEach(lines::add);
+        anomalies.stream()
+                .filter(anomaly -> !anomaly.detected)
+                .forEach(each -> lines.add("an injected anomaly was not detected: " + each.name));
+        return lines;
     }
 
     private String describe(GuaranteeViolation violation) {
-        return String.format(
-                Locale.ROOT,
-                "%s, at %.2f s: %s",
-                violation.check(),
-                secondsAt(violation.nanos()),
-                violation.text());
+        double seconds = secondsAt(violation.nanos);
+        return MessageText.format(
+                "%s, at %.2f s: %s", violation.guarantee, seconds, violation.text);
     }
 
     double secondsAt(long nanos) {

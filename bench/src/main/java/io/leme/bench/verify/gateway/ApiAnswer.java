@@ -1,11 +1,31 @@
 package io.leme.bench.verify.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.util.List;
 
 /// The response to a request.
 ///
 /// @param code 0 if there was none
 record ApiAnswer(long invoked, long returned, int code, JsonNode body) {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    /// A missing node for an empty text, and for one that a fault has cut short.
+    static JsonNode parse(String text) {
+        try {
+            return JSON.readTree(text);
+        } catch (IOException _) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /// The complete events of a watch.
+    static List<JsonNode> parseLines(String text) {
+        return text.lines().map(ApiAnswer::parse).filter(JsonNode::isObject).toList();
+    }
+
     boolean succeeded() {
         return code / 100 == 2;
     }

@@ -6,7 +6,8 @@ import java.util.Map;
 ///
 /// @param version of the written object or of the list; 0 for other answers
 /// @param read the objects that a get or a list has returned
-public record ConfigMapCall(
+record ConfigMapCall(
+        String gateway,
         Intent intent,
         long invoked,
         long returned,
@@ -14,19 +15,23 @@ public record ConfigMapCall(
         long version,
         Map<String, ConfigMapState> read) {
     /// Gets and lists have no resourceVersion, so they are consistent.
-    public enum Verb {
+    enum Verb {
         CREATE,
         UPDATE,
         DELETE,
         GET,
-        LIST
+        LIST;
+
+        boolean reads() {
+            return this == GET || this == LIST;
+        }
     }
 
     /// @param expected the resourceVersion that an update or a deletion requires
     /// @param value what a create or an update writes
-    public record Intent(Verb verb, String name, long expected, String value) {}
+    record Intent(Verb verb, String name, long expected, String value) {}
 
-    public enum Answer {
+    enum Answer {
         OK,
         CONFLICT,
         ALREADY_EXISTS,
@@ -36,7 +41,8 @@ public record ConfigMapCall(
         UNKNOWN
     }
 
-    public ConfigMapCall {
-        read = Map.copyOf(read);
+    ConfigMapCall with(Intent otherIntent, Answer otherAnswer) {
+        return new ConfigMapCall(
+                gateway, otherIntent, invoked, returned, otherAnswer, version, read);
     }
 }

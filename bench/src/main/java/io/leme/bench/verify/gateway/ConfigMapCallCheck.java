@@ -1,9 +1,12 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.GuaranteeViolation;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundReport.GuaranteeViolation;
 import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
 import io.leme.bench.verify.gateway.ConfigMapCall.Intent;
 import io.leme.bench.verify.gateway.ConfigMapCall.Verb;
+import io.leme.bench.verify.gateway.ObjectRevisions.StoredChange;
+import io.leme.bench.verify.recording.RecordedHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,10 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// Checks that the requests for config maps are linearizable.
 ///
@@ -22,50 +24,43 @@ import java.util.stream.Collectors;
 /// the first revision that explains its answer and is not before that of any request that had
 /// returned when it was sent. If any choice of revisions is valid, this least one is too.
 final class ConfigMapCallCheck {
-    static final String NAME = "linearizability";
-
-    private final GatewayHistory history;
-    private final ConfigMapRevisions revisions;
+    private final List<ConfigMapCall> calls;
+    private final ObjectRevisions<ConfigMapState> revisions;
     private final List<GuaranteeViolation> violations = new ArrayList<>();
 
     /// The revision of each write that has taken effect.
     private final Map<ConfigMapCall, Long> effects = new HashMap<>();
 
-    private ConfigMapCallCheck(GatewayHistory history) {
-        this.history = history;
-        this.revisions = new ConfigMapRevisions(history.committed().configMaps());
+    ConfigMapCallCheck(RecordedHistory history, ObjectRevisions<ConfigMapState> revisions) {
+        this.calls =
+                history.all(ConfigMapCall.class).stream()
+                        .sorted(Comparator.comparingLong(ConfigMapCall::invoked))
+                        .toList();
+        this.revisions = revisions;
     }
 
-    static List<GuaranteeViolation> violations(GatewayHistory history) {
-        var check = new ConfigMapCallCheck(history);
-        check.findWriters();
-        check.placeCalls();
-        return check.violations;
+    List<GuaranteeViolation> run() {
+        findWriters();
+        placeCalls();
+        return violations;
     }
 
     /// Each change was asked for by a request that was not refused, of the version that it
     /// replaces.
     private void findWriters() {
-        Map<Intent, List<ConfigMapCall>> candidates =
-                history.calls().stream()
-                        .filter(call ->
-                                call.answer() == Answer.OK || call.answer() == Answer.UNKNOWN)
-                        .collect(Collectors.groupingBy(call -> effectOf(call.intent())));
-        for (StoredChange<ConfigMapState> change : history.committed().configMaps()) {
-            Optional<ConfigMapCall> writer =
-                    candidates.getOrDefault(intentOf(change), List.of()).stream()
-                            .min(
-                                    Comparator.comparing(ConfigMapCall::answer)
-                                            .thenComparingLong(ConfigMapCall::invoked));
-            if (writer.isPresent()) {
-                effects.put(writer.get(), change.revision());
+        // Of equal requests, the first that has succeeded is the writer, or else the first.
+        Map<Intent, ConfigMapCall> writers = new HashMap<>();
+        for (Answer answer : List.of(Answer.OK, Answer.UNKNOWN)) {
+            calls.stream()
+                    .filter(call -> call.answer() == answer)
+                    .forEach(call -> writers.putIfAbsent(effectOf(call.intent()), call));
+        }
+        for (StoredChange<ConfigMapState> change : revisions.changes()) {
+            ConfigMapCall writer = writers.get(intentOf(change));
+            if (writer != null) {
+                effects.put(writer, change.revision());
             } else if (!change.name().equals("kube-root-ca.crt")) {
-                violations.add(
-                        new GuaranteeViolation(
-                                NAME,
-                                change.nanos(),
-                                "no request explains %s after %s"
-                                        .formatted(change, revisions.before(change))));
+                violations.add(change.breaks(Guarantee.LINEARIZABILITY, "no request explains it"));
             }
         }
     }
@@ -77,33 +72,28 @@ final class ConfigMapCallCheck {
                 : intent;
     }
 
-    private Intent intentOf(StoredChange<ConfigMapState> change) {
-        long replaced = revisions.before(change).map(ConfigMapState::version).orElse(0L);
+    private static Intent intentOf(StoredChange<ConfigMapState> change) {
+        long replaced = change.before().map(ConfigMapState::version).orElse(0L);
         Verb writes = replaced == 0 ? Verb.CREATE : Verb.UPDATE;
         return new Intent(
-                change.state().isPresent() ? writes : Verb.DELETE,
+                change.after().isPresent() ? writes : Verb.DELETE,
                 change.name(),
                 replaced,
-                change.state().map(ConfigMapState::value).orElse(""));
+                change.after().map(ConfigMapState::value).orElse(""));
     }
 
     private void placeCalls() {
         NavigableMap<Long, Long> revisionsByReturn = new TreeMap<>();
         long least = 0;
-        for (ConfigMapCall call :
-                history.calls().stream()
-                        .sorted(Comparator.comparingLong(ConfigMapCall::invoked))
-                        .toList()) {
+        for (ConfigMapCall call : calls) {
             Map<Long, Long> earlier = revisionsByReturn.headMap(call.invoked());
             least = earlier.values().stream().reduce(least, Math::max);
             earlier.clear();
             OptionalLong revision = place(call, least);
             if (revision.isEmpty()) {
+                String text = "no revision from %d on explains %s";
                 violations.add(
-                        new GuaranteeViolation(
-                                NAME,
-                                call.returned(),
-                                "no revision from %d on explains %s".formatted(least, call)));
+                        Guarantee.LINEARIZABILITY.broken(call.returned(), text, least, call));
             } else if (call.answer() != Answer.UNKNOWN) {
                 revisionsByReturn.merge(call.returned(), revision.getAsLong(), Math::max);
             }
@@ -119,13 +109,12 @@ final class ConfigMapCallCheck {
             case REFUSED -> OptionalLong.of(least);
             case NOT_FOUND -> revisions.first(least, all -> !all.containsKey(name));
             case ALREADY_EXISTS -> revisions.first(least, all -> all.containsKey(name));
-            case CONFLICT ->
-                    revisions.first(
-                            least,
-                            all ->
-                                    all.containsKey(name)
-                                            && all.get(name).version() != call.intent().expected());
+            case CONFLICT -> revisions.first(least, all -> conflicts(call.intent(), all.get(name)));
         };
+    }
+
+    private static boolean conflicts(Intent intent, @Nullable ConfigMapState stored) {
+        return stored != null && stored.version() != intent.expected();
     }
 
     private OptionalLong placeSuccess(ConfigMapCall call, long least) {

@@ -1,9 +1,11 @@
 package io.leme.bench.verify.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
 import io.leme.bench.verify.gateway.ConfigMapCall.Intent;
 import io.leme.bench.verify.gateway.ConfigMapCall.Verb;
+import io.leme.bench.verify.recording.Recording;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,29 +20,12 @@ final class ConfigMapClient {
 
     private static final int OBJECTS = 4;
 
-    /// Each is as likely as it is frequent here.
-    private static final List<Verb> VERBS =
-            List.of(
-                    Verb.UPDATE,
-                    Verb.UPDATE,
-                    Verb.UPDATE,
-                    Verb.UPDATE,
-                    Verb.GET,
-                    Verb.GET,
-                    Verb.LIST,
-                    Verb.LIST,
-                    Verb.DELETE);
-
-    private final String name;
     private final GatewayCaller caller;
-    private final GatewayRecording recording;
+    private final Recording recording;
     private final RandomGenerator random;
     private final Map<String, Long> versions = new HashMap<>();
-    private int writes;
 
-    ConfigMapClient(
-            String name, GatewayCaller caller, GatewayRecording recording, RandomGenerator random) {
-        this.name = name;
+    ConfigMapClient(GatewayCaller caller, Recording recording, RandomGenerator random) {
         this.caller = caller;
         this.recording = recording;
         this.random = random;
@@ -53,47 +38,43 @@ final class ConfigMapClient {
                 answer.succeeded() ? read(intent, answer.body()) : Map.of();
         var call =
                 new ConfigMapCall(
+                        caller.gateway(),
                         intent,
                         answer.invoked(),
                         answer.returned(),
                         classify(answer),
                         answer.succeeded() && intent.verb() != Verb.GET ? answer.version() : 0,
                         read);
-        recording.add(caller.gateway(), call);
+        recording.add(call);
         remember(call);
     }
 
     private Intent nextIntent() {
         String object = "object-" + random.nextInt(OBJECTS);
-        Verb drawn = VERBS.get(random.nextInt(VERBS.size()));
+        Verb drawn =
+                switch (random.nextInt(9)) {
+                    case 0 -> Verb.DELETE;
+                    case 1, 2 -> Verb.GET;
+                    case 3, 4 -> Verb.LIST;
+                    default -> Verb.UPDATE;
+                };
         long expected = versions.getOrDefault(object, 0L);
-        return switch (drawn) {
-            case GET, LIST -> new Intent(drawn, object, 0, "");
-            case CREATE, UPDATE, DELETE ->
-                    new Intent(
-                            expected == 0 ? Verb.CREATE : drawn,
-                            object,
-                            expected,
-                            name + "-" + ++writes);
-        };
+        if (drawn.reads()) {
+            return new Intent(drawn, object, 0, "");
+        }
+        String value = recording.round().uniqueValue();
+        return new Intent(expected == 0 ? Verb.CREATE : drawn, object, expected, value);
     }
 
     private ApiAnswer send(Intent intent) throws InterruptedException {
         String path = PATH + "/" + intent.name();
+        String version = Long.toString(intent.expected());
+        String update = random.nextBoolean() ? "PUT" : "PATCH";
+        String precondition = "{'preconditions':{'resourceVersion':'" + version + "'}}";
         return switch (intent.verb()) {
             case CREATE -> caller.send("POST", PATH, body(intent, ""));
-            case UPDATE ->
-                    random.nextBoolean()
-                            ? caller.send(
-                                    "PUT", path, body(intent, Long.toString(intent.expected())))
-                            : caller.send(
-                                    "PATCH", path, body(intent, Long.toString(intent.expected())));
-            case DELETE ->
-                    caller.send(
-                            "DELETE",
-                            path,
-                            "{'preconditions':{'resourceVersion':'%d'}}"
-                                    .formatted(intent.expected()));
+            case UPDATE -> caller.send(update, path, body(intent, version));
+            case DELETE -> caller.send("DELETE", path, precondition);
             case GET -> caller.get(path);
             case LIST -> caller.get(PATH);
         };
@@ -105,10 +86,7 @@ final class ConfigMapClient {
          'data':{'value':'%s'}}
         """
                 .formatted(
-                        intent.name(),
-                        version,
-                        COLORS.get(random.nextInt(COLORS.size())),
-                        intent.value());
+                        intent.name(), version, RoundContext.any(COLORS, random), intent.value());
     }
 
     private static Map<String, ConfigMapState> read(Intent intent, JsonNode body) {

@@ -1,19 +1,20 @@
 package io.leme.bench.verify.gateway;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundContext;
 import io.leme.testbed.cluster.FaultyGateway;
 import java.io.IOException;
-import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Flow;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -22,33 +23,44 @@ import java.util.function.Consumer;
 ///
 /// Thread-safe.
 final class GatewayCaller {
+    static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/namespaces/";
+    static final String ADMINISTRATOR = "administrator";
+
+    /// The user whose role is tightened, and who uses keys.
+    static final String TENANT = "tenant";
+
     /// A client then gives up, and goes on with other requests while the fault lasts.
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     /// While requests take longer than that, so that an overloaded machine still serves some.
     private static final Duration PATIENT_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final int MAX_EVENTS_OF_A_WATCH = 100_000;
-    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final String SECRET = UUID.randomUUID().toString();
 
-    private final String gateway;
-    private final URI url;
+    private final FaultyGateway gateway;
     private final HttpClient http;
-    private final String token;
-    private final GatewayRecording recording;
+    private final String user;
+    private final RoundContext round;
     private volatile Duration timeout = TIMEOUT;
 
-    GatewayCaller(
-            FaultyGateway gateway, HttpClient http, String token, GatewayRecording recording) {
-        this.gateway = gateway.toString();
-        this.url = gateway.url();
+    GatewayCaller(FaultyGateway gateway, HttpClient http, String user, RoundContext round) {
+        this.gateway = gateway;
         this.http = http;
-        this.token = token;
-        this.recording = recording;
+        this.user = user;
+        this.round = round;
+    }
+
+    static String tokenOf(String user) {
+        return user + "-" + SECRET;
+    }
+
+    /// A new caller of the same gateway.
+    GatewayCaller asTenant() {
+        return new GatewayCaller(gateway, http, TENANT, round);
     }
 
     String gateway() {
-        return gateway;
+        return gateway.toString();
     }
 
     ApiAnswer get(String path) throws InterruptedException {
@@ -57,125 +69,103 @@ final class GatewayCaller {
 
     /// @param body JSON, in which single quotes stand for double ones; a merge patch for `PATCH`
     ApiAnswer send(String method, String path, String body) throws InterruptedException {
-        HttpRequest request =
-                request(path)
-                        .header(
-                                "Content-Type",
-                                method.equals("PATCH")
-                                        ? "application/merge-patch+json"
-                                        : "application/json")
-                        .method(
-                                method,
-                                HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')))
-                        .build();
-        ApiAnswer answer = exchange(request);
-        boolean slow = answer.returned() - answer.invoked() >= TIMEOUT.toNanos();
-        timeout = slow ? PATIENT_TIMEOUT : TIMEOUT;
-        recording.latencies().add(answer.invoked(), answer.returned(), answer.isDecided());
+        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
+        HttpRequest.Builder request = request(path).header("Content-Type", type);
+        request.method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
+        var received = new StringBuffer();
+        long invoked = System.nanoTime();
+        int code = exchange(request, timeout, received);
+        long returned = System.nanoTime();
+        JsonNode response = ApiAnswer.parse(code == 0 ? "" : received.toString());
+        var answer = new ApiAnswer(invoked, returned, code, response);
+        timeout = returned - invoked >= TIMEOUT.toNanos() ? PATIENT_TIMEOUT : TIMEOUT;
+        round.latencies().add(invoked, returned, answer.isDecided());
         if (answer.isUnexpected()) {
-            recording.addViolation(
-                    "answers",
-                    "%s has answered %s %s with %s"
-                            .formatted(gateway, method, path, answer.body()));
+            String text = "%s has answered %s %s with %s";
+            round.addViolation(Guarantee.ANSWERS, text, gateway, method, path, response);
         }
         return answer;
     }
 
-    /// An interrupted request is returned as unanswered, because it may have an effect.
-    private ApiAnswer exchange(HttpRequest request) throws InterruptedException {
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-        long invoked = System.nanoTime();
-        var pending = http.sendAsync(request, HttpResponse.BodyHandlers.ofString());
-        try {
-            HttpResponse<String> response = pending.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-            return new ApiAnswer(
-                    invoked, System.nanoTime(), response.statusCode(), parse(response.body()));
-        } catch (ExecutionException | TimeoutException _) {
-            return unanswered(invoked);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            return unanswered(invoked);
-        } finally {
-            pending.cancel(true);
-        }
-    }
-
-    private static ApiAnswer unanswered(long invoked) {
-        return new ApiAnswer(invoked, System.nanoTime(), 0, MissingNode.getInstance());
-    }
-
-    /// Passes on the events of a watch, or the Status of its refusal, until it ends or breaks.
+    /// Returns the events of a watch, or the Status of its refusal, when it has ended or broken.
     ///
     /// @param path without `watch` and `timeoutSeconds`, with other parameters
-    void watch(String path, int seconds, Consumer<JsonNode> events) throws InterruptedException {
-        stream(
-                path + "&watch=true&timeoutSeconds=" + seconds,
-                timeout.plusSeconds(seconds),
-                events);
+    List<JsonNode> watch(String path, int seconds) throws InterruptedException {
+        var received = new StringBuffer();
+        String watch = path + "&watch=true&timeoutSeconds=" + seconds;
+        stream(watch, timeout.plusSeconds(seconds), received);
+        return ApiAnswer.parseLines(received.toString());
     }
 
-    /// Passes on the lines of a response until it ends or breaks, or until the limit is over.
-    void stream(String path, Duration limit, Consumer<JsonNode> events)
-            throws InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
-        var lines = new LineQueue();
-        var pending =
-                http.sendAsync(
-                        request(path).build(), HttpResponse.BodyHandlers.fromLineSubscriber(lines));
-        var _ = pending.whenComplete((_, _) -> lines.onComplete());
-        try {
-            for (JsonNode event = lines.next(deadline);
-                    !event.isMissingNode();
-                    event = lines.next(deadline)) {
-                events.accept(event);
-            }
-        } finally {
-            pending.cancel(true);
-        }
+    /// Appends a response as it arrives, until it ends or breaks, or until the limit is over.
+    void stream(String path, Duration limit, StringBuffer received) throws InterruptedException {
+        var _ = exchange(request(path), limit, received);
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(url.resolve(path)).header("Authorization", "Bearer " + token);
+        return HttpRequest.newBuilder(gateway.url().resolve(path))
+                .header("Authorization", "Bearer " + tokenOf(user));
     }
 
-    /// A missing node for an empty text, and for one that a fault has cut short.
-    static JsonNode parse(String text) {
+    /// An interrupted request counts as unanswered, because it may have an effect.
+    ///
+    /// @return the status code; 0 if there is no complete response
+    private int exchange(HttpRequest.Builder request, Duration limit, StringBuffer received)
+            throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Consumer<byte[]> append = bytes -> received.append(new String(bytes, UTF_8));
+        var pending =
+                http.sendAsync(
+                        request.build(),
+                        HttpResponse.BodyHandlers.ofByteArrayConsumer(
+                                part -> part.ifPresent(append)));
         try {
-            return JSON.readTree(text);
-        } catch (IOException _) {
-            return MissingNode.getInstance();
+            return pending.get(limit.toMillis(), TimeUnit.MILLISECONDS).statusCode();
+        } catch (ExecutionException | TimeoutException _) {
+            return 0;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return 0;
+        } finally {
+            pending.cancel(true);
         }
     }
 
-    /// The lines of a response, for a reader with a deadline. An empty line stands for the end.
-    private static final class LineQueue implements Flow.Subscriber<String> {
-        private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
-
-        JsonNode next(long deadline) throws InterruptedException {
-            String line = lines.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
-            return parse(line == null ? "" : line);
+    /// Repeats a write until it has taken effect, or reports that it does not. An attempt that has
+    /// timed out may have succeeded, so the next may find the work done.
+    void write(String method, String path, String body) throws IOException, InterruptedException {
+        String done = method.equals("DELETE") ? "NotFound" : "AlreadyExists";
+        var answers = new ArrayList<ApiAnswer>();
+        if (round.timesOut(
+                () -> {
+                    answers.add(send(method, path, body));
+                    return answers.getLast().succeeded() || answers.getLast().reason().equals(done);
+                })) {
+            String text = "%s keeps answering %s %s with %s";
+            round.addViolation(Guarantee.LIVENESS, text, gateway, method, path, answers.getLast());
         }
+    }
 
-        @Override
-        public void onSubscribe(Flow.Subscription subscription) {
-            subscription.request(MAX_EVENTS_OF_A_WATCH);
-        }
+    /// Creates an object.
+    ///
+    /// @param fields all but its metadata; may be empty
+    void create(String collection, String name, String fields)
+            throws IOException, InterruptedException {
+        String rest = fields.isEmpty() ? "" : "," + fields;
+        write("POST", collection, "{'metadata':{'name':'" + name + "'}" + rest + "}");
+    }
 
-        @Override
-        public void onNext(String line) {
-            lines.add(line);
-        }
+    void createNamespace(String name) throws IOException, InterruptedException {
+        create("/api/v1/namespaces", name, "");
+    }
 
-        @Override
-        public void onError(Throwable broken) {
-            onComplete();
-        }
-
-        @Override
-        public void onComplete() {
-            lines.add("");
-        }
+    /// Creates a binding that has the name of the role.
+    void grantToTenant(String namespace, String kind, String role)
+            throws IOException, InterruptedException {
+        String grant =
+                "'roleRef':{'kind':'%s','name':'%s'},'subjects':[{'kind':'User','name':'%s'}]";
+        create(RBAC + namespace + "/rolebindings", role, grant.formatted(kind, role, TENANT));
     }
 }

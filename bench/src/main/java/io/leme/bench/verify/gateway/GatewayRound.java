@@ -1,12 +1,21 @@
 package io.leme.bench.verify.gateway;
 
+import static io.leme.bench.verify.gateway.GatewayCaller.ADMINISTRATOR;
+import static io.leme.bench.verify.gateway.GatewayCaller.TENANT;
+
+import io.grpc.Metadata;
+import io.grpc.stub.MetadataUtils;
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.FaultSchedule;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.RoundPlan;
 import io.leme.bench.verify.RoundReport;
-import io.leme.bench.verify.fault.FaultSchedule;
-import io.leme.bench.verify.fault.SystemUnderFaults;
-import io.leme.bench.verify.gateway.GatewayHistory.Committed;
+import io.leme.bench.verify.recording.RecordedHistory;
+import io.leme.bench.verify.recording.Recording;
+import io.leme.bench.verify.store.HistoryChecks;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.FaultyGateway;
+import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.LocalServer;
@@ -16,7 +25,8 @@ import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.FaultType;
 import io.leme.testbed.fault.GatewayFaultKind;
 import io.leme.testbed.fault.StoreFaults;
-import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,23 +37,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.UUID;
-import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
+import java.util.StringJoiner;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /// A round on two gateways and three members. The second gateway lags throughout. At the end, the
 /// store is restored under both.
 ///
 /// @param javaOptions of all servers
-/// @param rate the most requests for objects in a second, and also for keys
-/// @param bound within which a gateway has to serve that reaches a quorum
 public record GatewayRound(
-        List<String> javaOptions,
-        Set<FaultKind> memberFaults,
-        Set<GatewayFaultKind> gatewayFaults,
-        int rate,
-        Duration bound)
+        List<String> javaOptions, Set<FaultKind> memberFaults, Set<GatewayFaultKind> gatewayFaults)
         implements FaultCampaign.Round {
     private static final int MEMBERS = 3;
     private static final double LEAST_LAG_MILLIS = 10;
@@ -52,197 +55,105 @@ public record GatewayRound(
     /// Leaves time for a rule to be tightened, and for probes after its bound.
     private static final Duration LONG_CUT = RuleBoundCheck.BOUND.plusSeconds(4);
 
-    private record Tokens(String administrator, String tenant) {}
-
-    public GatewayRound {
-        javaOptions = List.copyOf(javaOptions);
-        memberFaults = Set.copyOf(memberFaults);
-        gatewayFaults = Set.copyOf(gatewayFaults);
-    }
-
     @Override
-    public List<RoundReport> run(long seed, Duration duration, Path directory)
+    public List<RoundReport> run(RoundPlan plan, Consumer<String> progress)
             throws IOException, InterruptedException {
-        try (var cluster =
-                        LocalCluster.start(
-                                ServerProgram.leme(javaOptions),
-                                MEMBERS,
-                                directory,
-                                Network.FAULTY);
-                var closer = new Closer();
-                var changes = new StoreChangeRecorder(cluster.clientUrls())) {
-            var tokens = new Tokens(UUID.randomUUID().toString(), UUID.randomUUID().toString());
-            List<FaultyGateway> gateways = start(cluster.clientUrls(), tokens, directory, closer);
-            var random = new SplittableRandom(seed);
-            var recording = new GatewayRecording();
-            var keys = closer.add(new KeyTraffic(gateways, tokens.tenant, recording));
-            var system =
-                    new GatewayAvailability(
-                            cluster,
-                            new StoreFaults(cluster, directory),
-                            gateways,
-                            recording,
-                            keys);
-
-            var callers = connect(gateways, tokens, recording, closer);
-            var traffic = new GatewayTraffic(callers, recording, random.split());
-            try (traffic) {
-                traffic.prepare(bound);
-                keys.start(rate, bound, random.split());
-                keys.compact(cluster, changes);
-                runFaults(system, traffic, duration, random.split());
-            }
-            keys.finish(directory);
-            GatewayHistory history = recording.history(changes.finish(bound));
-            GatewayChecks.violations(history).forEach(recording::add);
-            if (recording.hasViolations()) {
-                history.write(directory.resolve("history.log"));
-            }
-            var restore = new GatewayRestoreCheck(callers, recording, bound);
-            int restores = !recording.hasViolations() && restore.run(cluster, directory) ? 1 : 0;
-            return List.of(
-                    recording.report(
-                            seed,
-                            describe(history, keys, traffic, restores, gateways.getLast()),
-                            () ->
-                                    Stream.concat(
-                                                    GatewayAnomaly.injectAll(history, random)
-                                                            .stream(),
-                                                    keys.injectAnomalies())
-                                            .toList()));
+        ServerProgram leme = ServerProgram.leme(javaOptions);
+        try (var cluster = LocalCluster.start(leme, MEMBERS, plan.directory(), Network.FAULTY);
+                var closer = new Closer()) {
+            List<FaultyGateway> gateways = start(cluster.clientUrls(), plan.directory(), closer);
+            var servers = new ArrayList<LocalServer>(cluster.members());
+            gateways.forEach(each -> servers.add(each.server()));
+            RoundContext round = closer.add(new RoundContext(plan, () -> servers));
+            return List.of(round.report(run(cluster, gateways, round, closer)));
         }
     }
 
     /// Starts `g1` and `g2`, and returns when both are ready.
-    private List<FaultyGateway> start(
-            List<URI> members, Tokens tokens, Path directory, Closer closer)
+    private List<FaultyGateway> start(List<URI> members, Path directory, Closer closer)
             throws IOException, InterruptedException {
-        List<String> users =
-                List.of(
-                        tokens.administrator + ",administrator,1,system:masters",
-                        tokens.tenant + "," + GatewayTraffic.TENANT + ",2");
+        String administrator = GatewayCaller.tokenOf(ADMINISTRATOR) + "," + ADMINISTRATOR;
+        String tenant = GatewayCaller.tokenOf(TENANT) + "," + TENANT;
+        List<String> users = List.of(administrator + ",1,system:masters", tenant + ",2");
         List<String> flags =
                 List.of(
                         "--token-auth-file=" + Files.write(directory.resolve("tokens.csv"), users),
-                        "--service-cluster-ip-range=" + GatewayTraffic.SERVICE_NETWORK);
-        var g1 =
-                closer.add(
-                        FaultyGateway.start(directory.resolve("g1"), members, javaOptions, flags));
-        g1.copyKeysTo(directory.resolve("g2"));
-        var g2 =
-                closer.add(
-                        FaultyGateway.start(directory.resolve("g2"), members, javaOptions, flags));
+                        "--service-cluster-ip-range=" + ScarcityClient.SERVICE_NETWORK);
+        Path first = directory.resolve("g1");
+        Path second = directory.resolve("g2");
+        var g1 = closer.add(FaultyGateway.start(first, members, javaOptions, flags));
+        g1.copyKeysTo(second);
+        var g2 = closer.add(FaultyGateway.start(second, members, javaOptions, flags));
         g1.server().awaitReady();
         g2.server().awaitReady();
         return List.of(g1, g2);
     }
 
-    private static List<GatewayTraffic.Callers> connect(
-            List<FaultyGateway> gateways, Tokens tokens, GatewayRecording recording, Closer closer)
-            throws IOException {
+    /// @return the title of the report, with the amount of data that the checks covered
+    private String run(
+            LocalCluster cluster, List<FaultyGateway> gateways, RoundContext round, Closer closer)
+            throws IOException, InterruptedException {
+        var objects = Recording.ofStore(round, cluster::members);
         HttpClient http = gateways.getFirst().server().endpoint().jdkClient(Optional.empty());
         closer.add("HTTP client", http::shutdownNow);
-        return gateways.stream()
-                .map(each ->
-                        new GatewayTraffic.Callers(
-                                new GatewayCaller(each, http, tokens.administrator, recording),
-                                new GatewayCaller(each, http, tokens.tenant, recording)))
-                .toList();
-    }
-
-    private void runFaults(
-            GatewayAvailability system,
-            GatewayTraffic traffic,
-            Duration duration,
-            RandomGenerator random)
-            throws IOException, InterruptedException {
-        List<FaultType> types = new ArrayList<>(system.faults().types(memberFaults));
-        types.addAll(ClientFaults.ofGateways(system.gateways(), gatewayFaults, LONG_CUT));
+        var callers = new ArrayList<GatewayCaller>();
+        gateways.forEach(each -> callers.add(new GatewayCaller(each, http, ADMINISTRATOR, round)));
+        GatewayTraffic.prepare(callers, round);
+        if (round.hasViolations()) {
+            return "2 gateways";
+        }
+        var namespaces = new ArrayList<Recording>();
+        for (String name : GatewayTraffic.NAMESPACES) {
+            var endpoints = gateways.stream().map(each -> connect(each, name, closer)).toList();
+            namespaces.add(new Recording(round, name, () -> endpoints));
+        }
         // Short lags are drawn more often, because they leave more requests to collide.
-        double millis =
-                LEAST_LAG_MILLIS
-                        * Math.pow(MOST_LAG_MILLIS / LEAST_LAG_MILLIS, random.nextDouble());
-        system.gateways().getLast().links().setDelay(Duration.ofMillis((long) millis));
-        traffic.start(rate);
-        if (new FaultSchedule(types, system, bound, random, system.recording())
-                .run(duration, false)) {
-            system.awaitAll(bound);
-            traffic.requireRecreations(bound);
-            traffic.requireWatchesToCatchUp(bound);
-        }
-    }
+        double factor =
+                Math.pow(MOST_LAG_MILLIS / LEAST_LAG_MILLIS, round.newRandom().nextDouble());
+        long lag = (long) (LEAST_LAG_MILLIS * factor);
+        gateways.getLast().links().setDelay(Duration.ofMillis(lag));
 
-    /// Includes the amount of data that the checks covered.
-    private static String describe(
-            GatewayHistory history,
-            KeyTraffic keys,
-            GatewayTraffic traffic,
-            int restores,
-            FaultyGateway lagging) {
-        Committed stored = history.committed();
-        return ("2 gateways (lag: %d ms; writes: %d config map, %d service, %d pod, %d rule;"
-                        + " %d recreations; %d restore; %d events; %s)")
-                .formatted(
-                        lagging.links().all().getFirst().delayNanos() / 1_000_000,
-                        stored.configMaps().size(),
-                        stored.services().size(),
-                        stored.pods().size(),
-                        history.tightenings().size(),
-                        traffic.recreations(),
-                        restores,
-                        history.watches().stream().mapToInt(watch -> watch.events().size()).sum(),
-                        keys.describe());
-    }
-
-    /// Reports to the fault schedule whether the gateways are serving. One gateway that serves is
-    /// enough, because the other one may be waiting for a silent member.
-    record GatewayAvailability(
-            LocalCluster cluster,
-            StoreFaults faults,
-            List<FaultyGateway> gateways,
-            GatewayRecording recording,
-            KeyTraffic keys)
-            implements SystemUnderFaults {
-        @Override
-        public boolean isDue() {
-            return faults.allowService()
-                    && gateways.stream()
-                            .anyMatch(
-                                    each -> !each.server().isClaimed() && each.server().isReady());
-        }
-
-        @Override
-        public boolean servedSince(long nanos) {
-            return keys.servedSince(nanos)
-                    && gateways.stream()
-                            .anyMatch(each -> recording.servedSince(each.toString(), nanos));
-        }
-
-        @Override
-        public Optional<String> unexpectedExit() throws IOException {
-            var servers = new ArrayList<LocalServer>(cluster.members());
-            gateways.forEach(each -> servers.add(each.server()));
-            return LocalServer.supervise(servers);
-        }
-
-        /// After the last fault, each gateway has to serve once it has started.
-        void awaitAll(Duration bound) throws IOException, InterruptedException {
-            long from = System.nanoTime();
-
-            for (FaultyGateway each : gateways) {
-                // Skips a gateway that has been ready, because awaitReady throws if it has died.
-                if (!each.server().isReady()) {
-                    each.server().awaitReady();
-                }
-                if (!Polling.until(bound, () -> recording.servedSince(each.toString(), from))) {
-                    recording.addViolation(
-                            "liveness",
-                            each
-                                    + " has not served for "
-                                    + bound.toSeconds()
-                                    + " s without faults");
-                }
+        var faults = new StoreFaults(cluster, round.plan().directory());
+        BooleanSupplier due =
+                () -> faults.allowService() && gateways.stream().anyMatch(GatewayRound::canServe);
+        var traffic = new GatewayTraffic(callers, objects, namespaces, due);
+        List<FaultType> types = new ArrayList<>(faults.types(memberFaults));
+        types.addAll(ClientFaults.ofGateways(gateways, gatewayFaults, LONG_CUT));
+        new FaultSchedule(types, traffic, round).run(round.plan().duration(), false);
+        for (FaultyGateway each : gateways) {
+            // Skips a gateway that has been ready, because awaitReady throws if it has died.
+            if (!round.hasViolations() && !each.server().isReady()) {
+                each.server().awaitReady();
             }
         }
+        traffic.finish();
+
+        var keys = new StringJoiner("; ");
+        for (Recording each : namespaces) {
+            keys.add(each.namespace() + ": " + HistoryChecks.describe(HistoryChecks.check(each)));
+        }
+        objects.catchUp();
+        RecordedHistory history = objects.check(GatewayChecks::violations, GatewayAnomalies.ALL);
+        new GatewayRestoreCheck(callers, round).run(cluster, GatewayTraffic.NAMESPACES.getFirst());
+        String amounts = GatewayChecks.describe(history, round.hasViolations() ? 0 : 1);
+        return "2 gateways (lag: %d ms; %s; %s)".formatted(lag, amounts, keys);
+    }
+
+    private static boolean canServe(FaultyGateway gateway) {
+        return !gateway.server().isClaimed() && gateway.server().isReady();
+    }
+
+    /// Connects the tenant to etcd's API of a namespace.
+    private static GrpcEndpoint connect(FaultyGateway gateway, String namespace, Closer closer) {
+        Path authority = gateway.server().file("pki/ca.crt");
+        var tls = new Target.Tls(authority, Optional.empty(), Optional.empty());
+        var connection = Connections.open(new Target(List.of(gateway.url()), Optional.of(tls)), 1);
+        var headers = new Metadata();
+        var text = Metadata.ASCII_STRING_MARSHALLER;
+        String token = GatewayCaller.tokenOf(TENANT);
+        headers.put(Metadata.Key.of("authorization", text), "Bearer " + token);
+        headers.put(Metadata.Key.of("leme-namespace", text), namespace);
+        var credentials = MetadataUtils.newAttachHeadersInterceptor(headers);
+        return new GrpcEndpoint(namespace + " of " + gateway, closer.add(connection), credentials);
     }
 }

@@ -1,27 +1,27 @@
 package io.leme.bench.verify.gateway;
 
 import io.leme.bench.verify.ClientThreads;
-import io.leme.testbed.load.Polling;
+import io.leme.bench.verify.FaultSchedule.SystemUnderFaults;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
+import io.leme.bench.verify.gateway.RuleBoundCheck.TightenedRule;
+import io.leme.bench.verify.recording.Recording;
+import io.leme.bench.verify.store.KeyTraffic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.SplittableRandom;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.random.RandomGenerator;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
-/// Runs the clients of objects. Most of them stay with one gateway, so that a fault of the other
-/// one does not hold them up.
-final class GatewayTraffic implements AutoCloseable {
-    /// The user whose role is tightened.
-    static final String TENANT = "tenant";
-
-    static final String ADDRESS_PREFIX = "10.96.0.";
-
-    /// Small, so that the addresses that services get by chance collide too.
-    static final String SERVICE_NETWORK = ADDRESS_PREFIX + "0/27";
+/// Runs all clients of gateways. Most clients of objects stay with one gateway, so that a fault of
+/// the other one does not hold them up.
+final class GatewayTraffic implements SystemUnderFaults {
+    /// Their clients use the same keys and the same lock, so what leaks from one is a violation in
+    /// the history of the other.
+    static final List<String> NAMESPACES = List.of("team-a", "team-b");
 
     private static final int CONFIG_MAP_CLIENTS = 2;
     private static final int WATCH_CLIENTS = 3;
@@ -31,141 +31,116 @@ final class GatewayTraffic implements AutoCloseable {
 
     private static final Duration TIGHTENING_PAUSE = Duration.ofSeconds(1);
 
-    private final List<Callers> gateways;
-    private final GatewayRecording recording;
-    private final SplittableRandom random;
+    private final List<GatewayCaller> gateways;
+    private final Recording objects;
+    private final BooleanSupplier due;
+    private final RoundContext round;
     private final ClientThreads threads;
+    private final List<KeyTraffic> keys = new ArrayList<>();
     private final List<ListWatchClient> watchers = new ArrayList<>();
     private final RecreationClient recreation;
 
-    /// The users of one gateway.
-    record Callers(GatewayCaller administrator, GatewayCaller tenant) {}
-
-    GatewayTraffic(List<Callers> gateways, GatewayRecording recording, SplittableRandom random) {
-        this.gateways = List.copyOf(gateways);
-        this.recording = recording;
-        this.random = random;
-        this.threads = new ClientThreads(recording);
-        this.recreation =
-                new RecreationClient(
-                        gateways.getFirst().administrator(),
-                        gateways.getLast().administrator(),
-                        recording,
-                        new ConcurrentLinkedQueue<>());
-    }
-
-    /// Creates the namespaces, the rules and the quota.
-    void prepare(Duration bound) throws IOException, InterruptedException {
-        for (String namespace :
-                List.of(
-                        ConfigMapClient.NAMESPACE,
-                        RuleClient.NAMESPACE,
-                        ScarcityClient.NAMESPACE)) {
-            createNamespace(namespace, bound);
+    /// Starts the clients, which need what [#prepare] creates.
+    ///
+    /// @param objects the recording of the whole store
+    /// @param due whether the present faults leave a gateway that can serve
+    GatewayTraffic(
+            List<GatewayCaller> gateways,
+            Recording objects,
+            List<Recording> namespaces,
+            BooleanSupplier due) {
+        this.gateways = gateways;
+        this.objects = objects;
+        this.due = due;
+        this.round = objects.round();
+        this.threads = round.newClients();
+        int rate = round.plan().rate();
+        for (Recording namespace : namespaces) {
+            keys.add(new KeyTraffic(namespace, Math.ceilDiv(rate, namespaces.size())));
         }
-        for (String namespace : KeyTraffic.NAMESPACES) {
-            createNamespace(namespace, bound);
-            create(KeyTraffic.objects(namespace), bound);
-        }
-        create(RuleClient.objects(), bound);
-        create(ScarcityClient.objects(), bound);
-        for (Callers each : gateways) {
-            if (!Polling.until(bound, () -> ScarcityClient.knowsQuota(each.administrator()))) {
-                throw new IOException(each.administrator().gateway() + " does not know the quota");
-            }
-        }
-    }
-
-    private void createNamespace(String name, Duration bound)
-            throws IOException, InterruptedException {
-        create(Map.of("/api/v1/namespaces", "{'metadata':{'name':'%s'}}".formatted(name)), bound);
-    }
-
-    private void create(Map<String, String> objects, Duration bound)
-            throws IOException, InterruptedException {
-        GatewayCaller caller = gateways.getFirst().administrator();
-        for (Map.Entry<String, String> each : objects.entrySet()) {
-            var last = new AtomicReference<ApiAnswer>();
-            Polling.Condition<IOException> exists =
-                    () -> {
-                        ApiAnswer answer = caller.send("POST", each.getKey(), each.getValue());
-                        last.set(answer);
-                        return answer.succeeded() || answer.reason().equals("AlreadyExists");
-                    };
-            if (!Polling.until(bound, exists)) {
-                throw new IOException("nothing can be created in " + each.getKey() + ": " + last);
-            }
-        }
-    }
-
-    /// @param rate the most requests in a second
-    void start(int rate) {
+        // A gateway that was cut off then can't always resume its watches.
+        keys.getFirst().compact(objects, namespaces);
         Duration pause = Duration.ofSeconds((long) PACED_CLIENTS * gateways.size()).dividedBy(rate);
         gateways.forEach(each -> startClientsOf(each, pause));
-        List<GatewayCaller> all = gateways.stream().map(Callers::administrator).toList();
         for (int i = 0; i < WATCH_CLIENTS; i++) {
-            watchers.add(new ListWatchClient(all, recording, random.split()));
-            repeat(pause, watchers.getLast()::step);
+            watchers.add(new ListWatchClient(gateways, objects, round.newRandom()));
+            threads.repeat(pause, watchers.getLast()::step);
         }
-
+        this.recreation = new RecreationClient(gateways.getFirst(), gateways.getLast(), objects);
         threads.repeat(recreation::recreateNamespace);
         threads.repeat(recreation::recreateDefinition);
     }
 
-    /// The number of namespaces and definitions that were filled and checked.
-    int recreations() {
-        return recreation.checked().size();
-    }
-
-    /// Lets a short round go on until it has covered a recreation of each kind.
-    void requireRecreations(Duration bound) throws InterruptedException {
-        if (!Polling.<RuntimeException>until(bound, recreation::hasCheckedBoth)) {
-            recording.addViolation(RecreationClient.CHECK, "none has completed without faults");
+    /// Creates the namespaces, the rules and the quota.
+    static void prepare(List<GatewayCaller> gateways, RoundContext round)
+            throws IOException, InterruptedException {
+        GatewayCaller first = gateways.getFirst();
+        first.createNamespace(ConfigMapClient.NAMESPACE);
+        for (String namespace : NAMESPACES) {
+            first.createNamespace(namespace);
+            first.grantToTenant(namespace, "ClusterRole", "edit");
         }
+        RuleClient.prepare(first);
+        ScarcityClient.prepare(gateways, round);
     }
 
-    private void startClientsOf(Callers gateway, Duration pause) {
-        GatewayCaller administrator = gateway.administrator();
+    private void startClientsOf(GatewayCaller gateway, Duration pause) {
         for (int i = 0; i < CONFIG_MAP_CLIENTS; i++) {
-            String name = administrator.gateway() + "-" + i;
-            repeat(
-                    pause,
-                    new ConfigMapClient(name, administrator, recording, random.split())::step);
+            var client = new ConfigMapClient(gateway, objects, round.newRandom());
+            threads.repeat(pause, client::step);
         }
-        repeat(pause, new ScarcityClient(administrator, random.split())::changeService);
-        repeat(pause, new ScarcityClient(administrator, random.split())::changeService);
-        repeat(pause, new ScarcityClient(administrator, random.split())::changePod);
-        var rights = new RuleClient(recording, random.split());
-        var policies = new RuleClient(recording, random.split());
-        repeat(pause, () -> rights.probeRight(gateway.tenant()));
-        repeat(pause, () -> policies.probePolicy(administrator));
-        repeat(TIGHTENING_PAUSE, () -> rights.tighten(TightenedRule.RIGHT, administrator));
-        repeat(TIGHTENING_PAUSE, () -> policies.tighten(TightenedRule.POLICY, administrator));
-    }
-
-    /// @param pause on average
-    private void repeat(Duration pause, ClientThreads.Step step) {
-        RandomGenerator pauses = random.split();
-        threads.repeat(() -> {
-            Thread.sleep(Duration.ofNanos(pauses.nextLong(1 + 2 * pause.toNanos())));
-            step.run();
-        });
-    }
-
-    /// Waits until each watch has passed all that was written so far, so that one that has gone
-    /// silent is noticed too.
-    void requireWatchesToCatchUp(Duration bound) throws IOException, InterruptedException {
-        long newest = recording.newestVersion();
-        if (!Polling.until(
-                bound, () -> watchers.stream().allMatch(each -> each.reached() >= newest))) {
-            recording.addViolation("watches", "not all have reached version " + newest);
+        threads.repeat(pause, new ScarcityClient(gateway, round.newRandom())::changeService);
+        threads.repeat(pause, new ScarcityClient(gateway, round.newRandom())::changeService);
+        threads.repeat(pause, new ScarcityClient(gateway, round.newRandom())::changePod);
+        for (TightenedRule rule : TightenedRule.values()) {
+            var client = new RuleClient(rule, objects, round.newRandom());
+            GatewayCaller user = rule == TightenedRule.RIGHT ? gateway.asTenant() : gateway;
+            threads.repeat(pause, () -> client.probe(user));
+            threads.repeat(TIGHTENING_PAUSE, () -> client.tighten(gateway));
         }
     }
 
-    /// Returns when all requests are recorded.
     @Override
-    public void close() throws InterruptedException {
+    public boolean isDue() {
+        return due.getAsBoolean();
+    }
+
+    /// One gateway that serves is enough, because the other one may be waiting for a silent member.
+    @Override
+    public boolean servedSince(long nanos) {
+        return keys.stream().allMatch(each -> each.servedSince(nanos))
+                && gateways.stream().anyMatch(each -> hasServed(each.gateway(), nanos));
+    }
+
+    /// Whether a gateway has served a write and a consistent read that were sent after this time.
+    private boolean hasServed(String gateway, long nanos) {
+        Stream<ConfigMapCall> served =
+                objects.since(nanos, ConfigMapCall.class)
+                        .filter(call -> call.gateway().equals(gateway))
+                        .filter(call -> call.invoked() - nanos > 0 && call.answer() == Answer.OK);
+        return served.map(call -> call.intent().verb().reads()).distinct().limit(2).count() == 2;
+    }
+
+    /// After the last fault, each gateway has to serve. A short round goes on until it has covered
+    /// a recreation of each kind. Each watch has to pass all that was written so far, so that one
+    /// that has gone silent is noticed too. Returns when all requests are recorded.
+    void finish() throws IOException, InterruptedException {
+        long from = System.nanoTime();
+        for (GatewayCaller each : gateways) {
+            String otherwise = each.gateway() + " does not serve after the last fault";
+            round.require(Guarantee.LIVENESS, otherwise, () -> hasServed(each.gateway(), from));
+        }
+        round.require(Guarantee.RECREATION, "none has completed", recreation::hasCheckedBoth);
+        LongStream versions = objects.all(ConfigMapCall.class).mapToLong(ConfigMapCall::version);
+        long newest = versions.reduce(0, Math::max);
+        for (ListWatchClient each : watchers) {
+            String otherwise = "not all have reached version " + newest;
+            round.require(Guarantee.WATCHES, otherwise, () -> each.reached() >= newest);
+        }
         threads.interrupt();
         threads.stop();
+        for (KeyTraffic each : keys) {
+            each.stop();
+        }
     }
 }

@@ -1,7 +1,9 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.GuaranteeViolation;
-import io.leme.bench.verify.gateway.ListAndWatch.SeenEvent;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundReport.GuaranteeViolation;
+import io.leme.bench.verify.gateway.ObjectRevisions.StoredChange;
+import io.leme.bench.verify.recording.RecordedHistory;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -10,48 +12,48 @@ import java.util.Optional;
 
 /// Checks that a list is the state of the store at its version, and that the watches after it
 /// deliver each later change once and in order, up to their last event or bookmark.
-final class ListWatchCheck {
-    static final String NAME = "watches";
+record ListWatchCheck(RecordedHistory history, ObjectRevisions<ConfigMapState> revisions) {
+    /// A list of config maps, and the events of all watches that have followed it, on any gateway.
+    ///
+    /// @param nanos when the list was complete
+    /// @param color selects by the label; empty for all
+    record ListAndWatch(
+            long nanos,
+            String color,
+            long version,
+            Map<String, ConfigMapState> items,
+            List<SeenEvent> events) {
+        ListAndWatch with(Map<String, ConfigMapState> otherItems, List<SeenEvent> otherEvents) {
+            return new ListAndWatch(nanos, color, version, otherItems, otherEvents);
+        }
 
-    private final List<StoredChange<ConfigMapState>> changes;
-    private final ConfigMapRevisions revisions;
+        boolean selects(ConfigMapState state) {
+            return color.isEmpty() || color.equals(state.color());
+        }
 
-    private ListWatchCheck(List<StoredChange<ConfigMapState>> changes) {
-        this.changes = changes;
-        this.revisions = new ConfigMapRevisions(changes);
+        GuaranteeViolation violation(String problem) {
+            String text = "the list at version %d with color '%s' %s";
+            return Guarantee.WATCHES.broken(nanos, text, version, color, problem);
+        }
     }
 
-    static List<GuaranteeViolation> violations(GatewayHistory history) {
-        var check = new ListWatchCheck(history.committed().configMaps());
-        return history.watches().stream()
-                .flatMap(watch ->
-                        check
-                                .listProblem(watch)
-                                .or(() -> check.eventProblem(watch))
-                                .map(text ->
-                                        new GuaranteeViolation(
-                                                NAME,
-                                                watch.nanos(),
-                                                "the list at version %d with color '%s' %s"
-                                                        .formatted(
-                                                                watch.version(),
-                                                                watch.color(),
-                                                                text)))
-                                .stream())
-                .toList();
+    /// @param type as on the wire, such as `ADDED` or `BOOKMARK`
+    record SeenEvent(String type, ConfigMapState object) {}
+
+    void run(List<GuaranteeViolation> found) {
+        for (ListAndWatch watch : history.all(ListAndWatch.class)) {
+            problem(watch).map(watch::violation).ifPresent(found::add);
+        }
     }
 
-    private Optional<String> listProblem(ListAndWatch watch) {
+    private Optional<String> problem(ListAndWatch watch) {
         Map<String, ConfigMapState> stored = new HashMap<>(revisions.at(watch.version()));
-        stored.values().removeIf(each -> !selects(watch, each));
-        return stored.equals(watch.items())
-                ? Optional.empty()
-                : Optional.of("has %s instead of %s".formatted(watch.items(), stored));
-    }
-
-    private Optional<String> eventProblem(ListAndWatch watch) {
+        stored.values().removeIf(each -> !watch.selects(each));
+        if (!stored.equals(watch.items())) {
+            return Optional.of("has %s instead of %s".formatted(watch.items(), stored));
+        }
         Iterator<SeenEvent> due =
-                changes.stream()
+                revisions.changes().stream()
                         .filter(change -> change.revision() > watch.version())
                         .flatMap(change -> eventOf(change, watch).stream())
                         .iterator();
@@ -64,9 +66,8 @@ final class ListWatchCheck {
             if (seen.equals(next)) {
                 next = due.hasNext() ? due.next() : null;
             } else if (!seen.type().equals("BOOKMARK") || !skipsNothing) {
-                return Optional.of(
-                        "is followed by %s after version %d, where %s is due"
-                                .formatted(seen, reached, next));
+                String text = "is followed by %s after version %d, where %s is due";
+                return Optional.of(text.formatted(seen, reached, next));
             }
             reached = version;
         }
@@ -74,24 +75,12 @@ final class ListWatchCheck {
     }
 
     /// An object that leaves the selection is reported as deleted, in its earlier state.
-    private Optional<SeenEvent> eventOf(StoredChange<ConfigMapState> change, ListAndWatch watch) {
-        Optional<ConfigMapState> before =
-                revisions.before(change).filter(each -> selects(watch, each));
-        return change.state()
-                .filter(each -> selects(watch, each))
+    private static Optional<SeenEvent> eventOf(
+            StoredChange<ConfigMapState> change, ListAndWatch watch) {
+        Optional<ConfigMapState> before = change.before().filter(watch::selects);
+        return change.after()
+                .filter(watch::selects)
                 .map(now -> new SeenEvent(before.isPresent() ? "MODIFIED" : "ADDED", now))
-                .or(() ->
-                        before.map(last ->
-                                new SeenEvent(
-                                        "DELETED",
-                                        new ConfigMapState(
-                                                last.name(),
-                                                change.revision(),
-                                                last.value(),
-                                                last.color()))));
-    }
-
-    private static boolean selects(ListAndWatch watch, ConfigMapState state) {
-        return watch.color().isEmpty() || watch.color().equals(state.color());
+                .or(() -> before.map(last -> new SeenEvent("DELETED", last.at(change.revision()))));
     }
 }

@@ -1,7 +1,9 @@
 package io.leme.bench.verify.gateway;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.bench.verify.gateway.ListAndWatch.SeenEvent;
+import io.leme.bench.verify.gateway.ListWatchCheck.ListAndWatch;
+import io.leme.bench.verify.gateway.ListWatchCheck.SeenEvent;
+import io.leme.bench.verify.recording.Recording;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -20,18 +22,11 @@ final class ListWatchClient {
 
     private static final int GONE = 410;
 
-    private enum ListMode {
-        CONSISTENT,
-        CACHED,
-        PAGED,
-        STREAMED
-    }
-
     private final List<GatewayCaller> gateways;
-    private final GatewayRecording recording;
+    private final Recording recording;
     private final RandomGenerator random;
-    private final Map<String, ConfigMapState> items = new HashMap<>();
-    private final List<SeenEvent> events = new ArrayList<>();
+    private Map<String, ConfigMapState> items = Map.of();
+    private List<SeenEvent> events = List.of();
     private int turn;
     private String color = "";
 
@@ -42,8 +37,7 @@ final class ListWatchClient {
     private boolean expired;
     private volatile long reached;
 
-    ListWatchClient(
-            List<GatewayCaller> gateways, GatewayRecording recording, RandomGenerator random) {
+    ListWatchClient(List<GatewayCaller> gateways, Recording recording, RandomGenerator random) {
         this.gateways = List.copyOf(gateways);
         this.recording = recording;
         this.random = random;
@@ -56,13 +50,13 @@ final class ListWatchClient {
 
     /// One list, and the watches after it.
     void step() throws InterruptedException {
-        items.clear();
-        events.clear();
+        items = new HashMap<>();
+        events = new ArrayList<>();
         listVersion = 0;
         expired = false;
         color = random.nextBoolean() ? "" : ConfigMapClient.COLORS.getFirst();
         try {
-            list(ListMode.values()[random.nextInt(ListMode.values().length)]);
+            list();
             for (int left = 1 + random.nextInt(MAX_WATCHES_AFTER_A_LIST);
                     left > 0 && listVersion > 0 && !expired;
                     left--) {
@@ -75,12 +69,13 @@ final class ListWatchClient {
         }
     }
 
-    private void list(ListMode mode) throws InterruptedException {
-        switch (mode) {
-            case CONSISTENT -> readPages("resourceVersion=");
-            case CACHED -> readPages("resourceVersion=0");
-            case PAGED -> readPages("limit=2");
-            case STREAMED -> watch("sendInitialEvents=true&resourceVersionMatch=NotOlderThan");
+    private void list() throws InterruptedException {
+        // Consistent, cached, paged or streamed.
+        switch (random.nextInt(4)) {
+            case 0 -> readPages("resourceVersion=");
+            case 1 -> readPages("resourceVersion=0");
+            case 2 -> readPages("limit=2");
+            default -> watch("sendInitialEvents=true&resourceVersionMatch=NotOlderThan");
         }
     }
 
@@ -105,11 +100,10 @@ final class ListWatchClient {
     }
 
     private void watch(String query) throws InterruptedException {
+        int seconds = 1 + random.nextInt(MAX_WATCH_SECONDS);
         nextGateway()
-                .watch(
-                        path(query + "&allowWatchBookmarks=true"),
-                        1 + random.nextInt(MAX_WATCH_SECONDS),
-                        this::receive);
+                .watch(path(query + "&allowWatchBookmarks=true"), seconds)
+                .forEach(this::receive);
     }
 
     private void receive(JsonNode event) {

@@ -1,10 +1,13 @@
 package io.leme.bench.verify.gateway;
 
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.machinery.clock.WaitLimit;
+import io.leme.testbed.load.Polling;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.Queue;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,10 +19,7 @@ import java.util.stream.IntStream;
 ///
 /// @param near calls the gateway that does not lag
 /// @param far calls the one that does
-/// @param checked gets the path of each namespace and definition whose objects were checked
-record RecreationClient(
-        GatewayCaller near, GatewayCaller far, GatewayRecording recording, Queue<String> checked) {
-    static final String CHECK = "recreation";
+record RecreationClient(GatewayCaller near, GatewayCaller far, Recording recording) {
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String NAMESPACE = NAMESPACES + "/again";
     private static final String DEFINITIONS =
@@ -35,11 +35,14 @@ record RecreationClient(
     /// On an overloaded machine, the namespace gets fewer secrets.
     private static final Duration LONGEST_FILL = Duration.ofSeconds(3);
 
-    private static final Duration POLL = Duration.ofMillis(50);
     private static final Duration LONGEST_DELETION = Duration.ofSeconds(30);
+
+    /// The objects of a namespace or of a definition, which has this path, were checked.
+    record Recreation(String holder) {}
 
     /// Whether the namespace and the definition were checked again after their first deletion.
     boolean hasCheckedBoth() {
+        List<String> checked = recording.all(Recreation.class).map(Recreation::holder).toList();
         return Collections.frequency(checked, NAMESPACE) > 1
                 && Collections.frequency(checked, DEFINITION) > 1;
     }
@@ -51,11 +54,8 @@ record RecreationClient(
         var limit = new WaitLimit(LONGEST_FILL);
         // Against the order of a deletion, so that the two meet.
         for (int i = SECRETS; i > 0 && isLive(namespace) && !limit.isOver(); i--) {
-            ApiAnswer answer =
-                    near.send(
-                            "POST",
-                            NAMESPACE + "/secrets",
-                            "{'metadata':{'name':'s%03d'}}".formatted(i));
+            String secret = "{'metadata':{'name':'s%03d'}}".formatted(i);
+            ApiAnswer answer = near.send("POST", NAMESPACE + "/secrets", secret);
             if (answer.succeeded()) {
                 created.add(uid(answer));
             }
@@ -75,10 +75,10 @@ record RecreationClient(
         Set<String> created = new HashSet<>();
         for (int field = 1; field <= FIELDS; field++) {
             // The version keeps a patch that has timed out from undoing a later one.
+            long version = Math.max(1, near.get(DEFINITION).version());
             String patch =
                     "{'metadata':{'resourceVersion':'%d'},'spec':{%s}}"
-                            .formatted(
-                                    Math.max(1, near.get(DEFINITION).version()), versions(field));
+                            .formatted(version, versions(field));
             if (!near.send("PATCH", DEFINITION, patch).succeeded()) {
                 continue;
             }
@@ -88,8 +88,7 @@ record RecreationClient(
                 created.add(uid(boat));
             }
             if (boat.succeeded() && boat.body().isObject() && !boat.body().has("f" + field)) {
-                recording.addViolation(
-                        CHECK, "a field that was defined is dropped: " + boat.body());
+                report("a field that was defined is dropped: %s", boat.body());
             }
         }
         checkAndDelete(DEFINITION, uid, BOATS, created);
@@ -123,28 +122,22 @@ record RecreationClient(
                 && list.body().has("items")
                 && isLive(after)
                 && uid(after).equals(uid)) {
-            checked.add(holder);
+            recording.add(new Recreation(holder));
             list.body()
                     .path("items")
                     .forEach(each -> created.remove(each.at("/metadata/uid").asText()));
             if (!created.isEmpty()) {
-                recording.addViolation(
-                        CHECK,
-                        "%s has lost %d objects that nobody has deleted"
-                                .formatted(holder, created.size()));
+                report("%s has lost %d objects that nobody has deleted", holder, created.size());
             }
         }
-        if (near.send("DELETE", holder, "{'preconditions':{'uid':'%s'}}".formatted(uid))
-                .succeeded()) {
-            awaitAbsence(holder);
+        String precondition = "{'preconditions':{'uid':'%s'}}".formatted(uid);
+        if (near.send("DELETE", holder, precondition).succeeded()) {
+            Polling.<RuntimeException>until(LONGEST_DELETION, () -> near.get(holder).code() == 404);
         }
     }
 
-    private void awaitAbsence(String path) throws InterruptedException {
-        var limit = new WaitLimit(LONGEST_DELETION);
-        while (near.get(path).code() != 404 && !limit.isOver()) {
-            Thread.sleep(POLL);
-        }
+    private void report(String format, Object... values) {
+        recording.round().addViolation(Guarantee.RECREATION, format, values);
     }
 
     private static boolean isLive(ApiAnswer holder) {

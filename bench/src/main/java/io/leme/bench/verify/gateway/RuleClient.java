@@ -1,19 +1,19 @@
 package io.leme.bench.verify.gateway;
 
-import io.leme.bench.verify.gateway.TightenedRule.RuleProbe;
-import io.leme.bench.verify.gateway.TightenedRule.Tightening;
-import java.util.Map;
+import io.leme.bench.verify.gateway.RuleBoundCheck.RuleProbe;
+import io.leme.bench.verify.gateway.RuleBoundCheck.TightenedRule;
+import io.leme.bench.verify.gateway.RuleBoundCheck.Tightening;
+import io.leme.bench.verify.recording.Recording;
+import java.io.IOException;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Makes a role and an admission policy stricter step by step, and sends requests that only their
+/// Makes a role or an admission policy stricter step by step, and sends requests that only its
 /// earlier versions allowed.
-record RuleClient(GatewayRecording recording, RandomGenerator random) {
-    static final String NAMESPACE = "rules";
-
-    private static final String ROLES =
-            "/apis/rbac.authorization.k8s.io/v1/namespaces/" + NAMESPACE + "/role";
+record RuleClient(TightenedRule rule, Recording recording, RandomGenerator random) {
+    private static final String NAMESPACE = "rules";
+    private static final String ROLES = GatewayCaller.RBAC + NAMESPACE + "/roles";
     private static final String POLICIES =
             "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolic";
     private static final String CONFIG_MAPS = "/api/v1/namespaces/" + NAMESPACE + "/configmaps";
@@ -21,96 +21,71 @@ record RuleClient(GatewayRecording recording, RandomGenerator random) {
     /// By how many levels a role can be out of date and still allow a probe.
     private static final int NAMES_OF_A_ROLE = 60;
 
-    /// The rules at level 0 and their bindings, by the paths of their collections.
-    static Map<String, String> objects() {
-        return Map.of(
-                ROLES + "s",
-                body(TightenedRule.RIGHT, 0, ""),
-                ROLES + "bindings",
-                """
-                {'metadata':{'name':'rule'},'roleRef':{'kind':'Role','name':'rule'},
-                 'subjects':[{'kind':'User','name':'%s'}]}
-                """
-                        .formatted(GatewayTraffic.TENANT),
-                POLICIES + "ies",
-                body(TightenedRule.POLICY, 0, ""),
-                POLICIES + "ybindings",
-                """
-                {'metadata':{'name':'rule'},
-                 'spec':{'policyName':'rule','validationActions':['Deny']}}
-                """);
+    /// Creates the rules at level 0, and their bindings.
+    static void prepare(GatewayCaller administrator) throws IOException, InterruptedException {
+        administrator.createNamespace(NAMESPACE);
+        administrator.write("POST", ROLES, body(TightenedRule.RIGHT, 0, ""));
+        administrator.grantToTenant(NAMESPACE, "Role", "rule");
+        administrator.write("POST", POLICIES + "ies", body(TightenedRule.POLICY, 0, ""));
+        String binding = "'spec':{'policyName':'rule','validationActions':['Deny']}";
+        administrator.create(POLICIES + "ybindings", "rule", binding);
     }
 
     /// Raises the level by one. The write requires the version that was read, so that a delayed one
     /// can't lower it again.
-    void tighten(TightenedRule rule, GatewayCaller administrator) throws InterruptedException {
-        String path = (rule == TightenedRule.RIGHT ? ROLES + "s" : POLICIES + "ies") + "/rule";
+    void tighten(GatewayCaller administrator) throws InterruptedException {
+        String path = (rule == TightenedRule.RIGHT ? ROLES : POLICIES + "ies") + "/rule";
         ApiAnswer current = administrator.get(path);
         if (!current.succeeded()) {
             return;
         }
         int level = current.body().at("/metadata/labels/level").asInt() + 1;
-        ApiAnswer written =
-                administrator.send(
-                        "PUT", path, body(rule, level, Long.toString(current.version())));
+        String next = body(rule, level, Long.toString(current.version()));
+        ApiAnswer written = administrator.send("PUT", path, next);
         if (written.succeeded()) {
             recording.add(new Tightening(rule, level, written.returned()));
         }
     }
 
-    /// Reads from the gateway's cache, which needs no store. The object does not exist.
-    void probeRight(GatewayCaller tenant) throws InterruptedException {
-        int number = number(TightenedRule.RIGHT);
-        record(
-                TightenedRule.RIGHT,
-                tenant,
-                number,
-                tenant.get(CONFIG_MAPS + "/name-" + number + "?resourceVersion=0"),
-                404,
-                403);
-    }
-
-    void probePolicy(GatewayCaller administrator) throws InterruptedException {
-        int number = number(TightenedRule.POLICY);
-        String probe = "{'metadata':{'name':'probe'},'data':{'number':'%d'}}".formatted(number);
-        record(
-                TightenedRule.POLICY,
-                administrator,
-                number,
-                administrator.send("POST", CONFIG_MAPS + "?dryRun=All", probe),
-                201,
-                422);
-    }
-
-    /// Mostly the highest number that has to be refused by now, else one that is still allowed.
-    private int number(TightenedRule rule) {
+    /// Mostly sends the highest number that has to be refused by now, else one that is still
+    /// allowed.
+    void probe(GatewayCaller user) throws InterruptedException {
         long now = System.nanoTime();
-        int overdue = recording.levelAt(rule, now - RuleBoundCheck.BOUND.toNanos()) - 1;
-        return overdue >= 0 && random.nextInt(4) > 0 ? overdue : recording.levelAt(rule, now);
+        int overdue = levelAt(now - RuleBoundCheck.BOUND.toNanos()) - 1;
+        int number = overdue >= 0 && random.nextInt(4) > 0 ? overdue : levelAt(now);
+        if (rule == TightenedRule.RIGHT) {
+            // Reads from the gateway's cache, which needs no store. The object does not exist.
+            String path = CONFIG_MAPS + "/name-" + number + "?resourceVersion=0";
+            record(user, number, user.get(path), 404, 403);
+        } else {
+            String probe = "{'metadata':{'name':'probe'},'data':{'number':'" + number + "'}}";
+            String path = CONFIG_MAPS + "?dryRun=All";
+            record(user, number, user.send("POST", path, probe), 201, 422);
+        }
+    }
+
+    /// The level that was last acknowledged before a time; 0 if none was.
+    private int levelAt(long nanos) {
+        return recording
+                .all(Tightening.class)
+                .filter(each -> each.rule() == rule && each.acknowledged() - nanos < 0)
+                .mapToInt(Tightening::level)
+                .findFirst()
+                .orElse(0);
     }
 
     private void record(
-            TightenedRule rule,
-            GatewayCaller caller,
-            int number,
-            ApiAnswer answer,
-            int ifAllowed,
-            int ifRefused) {
-        if (answer.code() == ifAllowed || answer.code() == ifRefused) {
-            recording.add(
-                    new RuleProbe(
-                            rule,
-                            caller.gateway(),
-                            number,
-                            answer.invoked(),
-                            answer.code() == ifAllowed));
+            GatewayCaller user, int number, ApiAnswer answer, int ifAllowed, int ifRefused) {
+        boolean allowed = answer.code() == ifAllowed;
+        if (allowed || answer.code() == ifRefused) {
+            recording.add(new RuleProbe(rule, user.gateway(), number, answer.invoked(), allowed));
         }
     }
 
     private static String body(TightenedRule rule, int level, String version) {
+        String fields = rule == TightenedRule.RIGHT ? role(level) : policy(level);
         return "{'metadata':{'name':'rule','resourceVersion':'%s','labels':{'level':'%d'}},%s}"
-                .formatted(
-                        version, level, rule == TightenedRule.RIGHT ? role(level) : policy(level));
+                .formatted(version, level, fields);
     }
 
     private static String role(int level) {

@@ -1,6 +1,9 @@
 package io.leme.bench.verify.gateway;
 
-import java.util.Map;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundContext;
+import java.io.IOException;
+import java.util.List;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -10,25 +13,37 @@ import java.util.stream.IntStream;
 record ScarcityClient(GatewayCaller caller, RandomGenerator random) {
     static final String NAMESPACE = "scarce";
 
+    // The limits of the quota.
+    static final int MAX_PODS = 5;
+    static final int MAX_CPUS = 8;
+
+    private static final String ADDRESS_PREFIX = "10.96.0.";
+
+    /// Small, so that the addresses that services get by chance collide too.
+    static final String SERVICE_NETWORK = ADDRESS_PREFIX + "0/27";
+
     private static final String PATH = "/api/v1/namespaces/" + NAMESPACE;
     private static final int SERVICES = 6;
     private static final int NAMED_ADDRESSES = 6;
     private static final int FIRST_NODE_PORT = 30_000;
     private static final int NAMED_NODE_PORTS = 16;
-    private static final int PODS = 2 * GatewayHistory.MAX_PODS;
+    private static final int PODS = 2 * MAX_PODS;
     private static final int MAX_CPUS_OF_A_POD = 3;
 
-    /// The quota, by the path of its collection.
-    static Map<String, String> objects() {
-        return Map.of(
-                PATH + "/resourcequotas",
-                "{'metadata':{'name':'quota'},'spec':{'hard':{'pods':'%d','requests.cpu':'%d'}}}"
-                        .formatted(GatewayHistory.MAX_PODS, GatewayHistory.MAX_CPUS));
-    }
-
-    /// Whether a gateway knows the quota. Pods that it admits before that are not charged.
-    static boolean knowsQuota(GatewayCaller caller) throws InterruptedException {
-        return caller.get(PATH + "/resourcequotas/quota?resourceVersion=0").succeeded();
+    /// Creates the quota, and waits until each gateway knows it. Pods that it admits before that
+    /// are not charged.
+    static void prepare(List<GatewayCaller> gateways, RoundContext round)
+            throws IOException, InterruptedException {
+        String quota = "'spec':{'hard':{'pods':'%d','requests.cpu':'%d'}}";
+        gateways.getFirst().createNamespace(NAMESPACE);
+        gateways.getFirst()
+                .create(PATH + "/resourcequotas", "quota", quota.formatted(MAX_PODS, MAX_CPUS));
+        for (GatewayCaller each : gateways) {
+            round.require(
+                    Guarantee.QUOTA,
+                    each.gateway() + " does not know the quota",
+                    () -> each.get(PATH + "/resourcequotas/quota?resourceVersion=0").succeeded());
+        }
     }
 
     void changeService() throws InterruptedException {
@@ -36,34 +51,25 @@ record ScarcityClient(GatewayCaller caller, RandomGenerator random) {
         String path = PATH + "/services";
         switch (random.nextInt(5)) {
             case 0 -> caller.send("DELETE", path + "/" + name, "");
-            case 1, 2 ->
-                    caller.send(
-                            "PATCH",
-                            path + "/" + name,
-                            "{'spec':{'ports':[%s]}}".formatted(ports()));
-            default ->
-                    caller.send(
-                            "POST",
-                            path,
-                            """
-                            {'metadata':{'name':'%s'},
-                             'spec':{'type':'NodePort','clusterIP':'%s','ports':[%s]}}
-                            """
-                                    .formatted(name, address(), ports()));
+            case 1, 2 -> caller.send("PATCH", path + "/" + name, "{'spec':{" + ports() + "}}");
+            default -> caller.send("POST", path, service(name));
         }
+    }
+
+    private String service(String name) {
+        return "{'metadata':{'name':'%s'},'spec':{'type':'NodePort','clusterIP':'%s',%s}}"
+                .formatted(name, address(), ports());
     }
 
     /// Empty for any.
     private String address() {
-        return random.nextBoolean()
-                ? ""
-                : GatewayTraffic.ADDRESS_PREFIX + (2 + random.nextInt(NAMED_ADDRESSES));
+        return random.nextBoolean() ? "" : ADDRESS_PREFIX + (2 + random.nextInt(NAMED_ADDRESSES));
     }
 
     private String ports() {
         return IntStream.rangeClosed(1, 1 + random.nextInt(2))
                 .mapToObj(i -> "{'name':'p%d','port':%d,'nodePort':%d}".formatted(i, i, nodePort()))
-                .collect(Collectors.joining(","));
+                .collect(Collectors.joining(",", "'ports':[", "]"));
     }
 
     /// 0 for any.
@@ -75,15 +81,16 @@ record ScarcityClient(GatewayCaller caller, RandomGenerator random) {
         String name = "pod-" + random.nextInt(PODS);
         if (random.nextInt(5) == 0) {
             caller.send("DELETE", PATH + "/pods/" + name, "");
-            return;
+        } else {
+            caller.send("POST", PATH + "/pods", pod(name, 1 + random.nextInt(MAX_CPUS_OF_A_POD)));
         }
-        caller.send(
-                "POST",
-                PATH + "/pods",
-                """
-                {'metadata':{'name':'%s'},'spec':{'containers':[
-                 {'name':'c','image':'i','resources':{'requests':{'cpu':'%d'}}}]}}
-                """
-                        .formatted(name, 1 + random.nextInt(MAX_CPUS_OF_A_POD)));
+    }
+
+    static String pod(String name, int cpus) {
+        return """
+        {'metadata':{'name':'%s'},'spec':{'containers':[
+         {'name':'c','image':'i','resources':{'requests':{'cpu':'%d'}}}]}}
+        """
+                .formatted(name, cpus);
     }
 }

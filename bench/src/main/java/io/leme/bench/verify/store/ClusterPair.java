@@ -1,12 +1,10 @@
 package io.leme.bench.verify.store;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.cluster.StoreLinks;
 import io.leme.testbed.fault.StoreFaults;
 import io.leme.wire.follow.FollowGrpc;
@@ -16,10 +14,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// A source and its standby, which forwards writes. They keep these names after a promotion, until
 /// [#reverse]. One thread changes the pair, and any may read it.
-final class ClusterPair implements AutoCloseable {
+final class ClusterPair {
     private static final Duration STATUS_DEADLINE = Duration.ofMillis(200);
 
     private final Closer closer;
@@ -41,8 +41,10 @@ final class ClusterPair implements AutoCloseable {
         }
     }
 
-    private ClusterPair(
-            ClusterSettings first, ClusterSettings second, Path directory, Closer closer)
+    /// Starts the source `a` and the standby `b`, and returns when both serve.
+    ///
+    /// @param closer gets all clusters and links
+    ClusterPair(ClusterSettings first, ClusterSettings second, Path directory, Closer closer)
             throws IOException, InterruptedException {
         this.closer = closer;
         this.directory = directory;
@@ -50,12 +52,6 @@ final class ClusterPair implements AutoCloseable {
         source = start(first, "a");
         follower = start(second.with(following(source)), "b");
         serving = follower;
-    }
-
-    /// Starts the source `a` and the standby `b`, and returns when both serve.
-    static ClusterPair start(ClusterSettings source, ClusterSettings follower, Path directory)
-            throws IOException, InterruptedException {
-        return Startup.run(closer -> new ClusterPair(source, follower, directory, closer));
     }
 
     private Side start(ClusterSettings settings, String name)
@@ -81,6 +77,11 @@ final class ClusterPair implements AutoCloseable {
         return follower;
     }
 
+    /// Those of both clusters.
+    List<LocalMember> members() {
+        return Stream.concat(source.members().stream(), follower.members().stream()).toList();
+    }
+
     /// The members that clients use.
     List<LocalMember> serving() {
         return serving.members();
@@ -96,7 +97,7 @@ final class ClusterPair implements AutoCloseable {
         Side fenced = source;
         source = follower;
         if (fenced.isEtcd()) {
-            fenced.members().forEach(member -> member.kill());
+            fenced.members().forEach(LocalMember::kill);
             follower = start(fenced.cluster.settings().with(following(source)), "c");
             return;
         }
@@ -111,15 +112,8 @@ final class ClusterPair implements AutoCloseable {
         }
     }
 
-    static CallOutcome<FollowStatus> status(LocalMember member) {
-        return member.call(
-                FollowGrpc.getStatusMethod(),
-                FollowStatusRequest.getDefaultInstance(),
-                STATUS_DEADLINE);
-    }
-
-    @Override
-    public void close() {
-        closer.close();
+    static Optional<FollowStatus> status(LocalMember member) {
+        var request = FollowStatusRequest.getDefaultInstance();
+        return member.call(FollowGrpc.getStatusMethod(), request, STATUS_DEADLINE).value();
     }
 }

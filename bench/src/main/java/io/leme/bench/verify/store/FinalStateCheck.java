@@ -1,106 +1,85 @@
 package io.leme.bench.verify.store;
 
-import io.leme.bench.verify.GuaranteeViolation;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.testbed.cluster.GrpcEndpoint;
-import io.leme.testbed.cluster.LocalCluster;
-import io.leme.testbed.cluster.LocalMember;
-import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Polling.Condition;
 import io.leme.wire.kv.KeyValue;
-import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.HashKVRequest;
+import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseLeasesRequest;
+import io.leme.wire.rpc.MaintenanceGrpc;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// Checks a cluster after its faults and clients have stopped: each member serves again, all leases
-/// expire, and all members have the keys of the history and equal hashes.
-final class FinalStateCheck {
-    private final LocalCluster cluster;
-    private final Recording recording;
-    private final Duration bound;
-    private String difference = "";
+/// Checks the members, or the gateways of a namespace, after their faults and clients have stopped.
+/// Each serves again, all leases expire, and members have equal hashes. The keys of each server are
+/// recorded, so the other checks compare them with the history.
+record FinalStateCheck(Recording recording, RoundContext round) {
+    private static final Duration DEADLINE = Duration.ofSeconds(2);
 
-    /// @param keys without the header
-    private record MemberState(
-            long revision, long compactRevision, int hash, List<KeyValue> keys) {}
+    private record MemberHash(long revision, long compactRevision, int hash) {}
 
-    FinalStateCheck(LocalCluster cluster, Recording recording, Duration bound) {
-        this.cluster = cluster;
-        this.recording = recording;
-        this.bound = bound;
-    }
-
-    Optional<GuaranteeViolation> run() throws IOException, InterruptedException {
-        for (LocalMember member : cluster.members()) {
-            var calls = member;
-            if (!Polling.until(
-                    bound, () -> cluster.supervise().isEmpty() && calls.read(false).isAnswered())) {
-                return broken(
-                        Guarantee.LIVENESS,
-                        cluster.supervise()
-                                .orElse(member + " does not serve after the last fault"));
+    void run() throws IOException, InterruptedException {
+        for (GrpcEndpoint server : recording.servers()) {
+            var caller = new RoamingCaller(() -> List.of(server), recording);
+            Condition<IOException> serves = () -> readKeys(caller).isPresent();
+            round.require(Guarantee.LIVENESS, server + " does not serve at the end", serves);
+            Condition<IOException> expired = () -> hasNoLeases(server, caller);
+            round.require(Guarantee.LEASES, server + " keeps leases that nobody renews", expired);
+            if (recording.isOfNamespace()) {
+                // Only an event tells the recording that none is missing before it.
+                Condition<IOException> writes = () -> caller.writeDirectly().outcome().isAnswered();
+                round.require(Guarantee.LIVENESS, server + " takes no write at the end", writes);
             }
         }
-        if (!Polling.until(bound, () -> hasNoLeases(cluster.members().getFirst().endpoint()))) {
-            return broken(Guarantee.LEASES, "leases that nobody renews do not expire");
-        }
+        round.require(Guarantee.WATCHES, "the last write reaches no watch", recording::isComplete);
         // A request whose client has given up may still be applied, so a difference has to last.
-        if (!Polling.until(bound, this::membersEqualHistory)) {
-            return broken(Guarantee.EQUAL_MEMBERS, difference);
+        if (!recording.isOfNamespace() && round.timesOut(() -> areEqual(hashes()))) {
+            String text = "the members %s have %s, and the history ends at revision %d";
+            long last = recording.recordedRevision();
+            round.addViolation(Guarantee.EQUAL_MEMBERS, text, recording.servers(), hashes(), last);
         }
-        return Optional.empty();
     }
 
-    static boolean hasNoLeases(GrpcEndpoint server) {
-        return server.call(
-                        LeaseGrpc.getLeaseLeasesMethod(),
-                        LeaseLeasesRequest.getDefaultInstance(),
-                        Duration.ofSeconds(2))
+    private static Optional<List<KeyValue>> readKeys(RoamingCaller caller) {
+        KvCall read = caller.send(Transactions.of(Transactions.op(KeySpan.ALL.range())));
+        return read.outcome()
                 .value()
-                .filter(list -> list.getLeasesCount() == 0)
+                .map(all -> all.getResponses(0).getResponseRange().getKvsList());
+    }
+
+    private static boolean hasNoLeases(GrpcEndpoint server, RoamingCaller caller) {
+        var request = LeaseLeasesRequest.getDefaultInstance();
+        var leases = server.call(LeaseGrpc.getLeaseLeasesMethod(), request, DEADLINE).value();
+        return leases.filter(list -> list.getLeasesCount() == 0)
+                .flatMap(_ -> readKeys(caller))
+                .filter(keys -> keys.stream().allMatch(kv -> kv.getLease() == 0))
                 .isPresent();
     }
 
-    private boolean membersEqualHistory() {
-        var states = new LinkedHashMap<LocalMember, Optional<MemberState>>();
-        cluster.members().forEach(member -> states.put(member, state(member)));
-        History history = recording.history();
-        List<KeyValue> keys = new RecordedKeySpace(history).at(history.lastRevision(), KeySpan.ALL);
-        difference =
-                MessageText.of(
-                        "the members have %s, and the history at revision %d has %s"
-                                .formatted(states, history.lastRevision(), keys));
-        return Set.copyOf(states.values()).size() == 1
-                && states.firstEntry()
-                        .getValue()
-                        .filter(state ->
-                                state.revision() == history.lastRevision()
-                                        && state.keys().equals(keys))
-                        .filter(state -> state.keys().stream().allMatch(kv -> kv.getLease() == 0))
-                        .isPresent();
+    private List<Optional<MemberHash>> hashes() {
+        var request = HashKVRequest.getDefaultInstance();
+        return recording.servers().stream()
+                .map(member -> member.call(MaintenanceGrpc.getHashKVMethod(), request, DEADLINE))
+                .map(outcome -> outcome.value().map(FinalStateCheck::hashOf))
+                .toList();
     }
 
-    private static Optional<MemberState> state(LocalMember calls) {
-        return calls.call(KVGrpc.getRangeMethod(), KeyLayout.everything().build())
-                .value()
-                .flatMap(all -> {
-                    long revision = all.getHeader().getRevision();
-                    return calls.hash(0)
-                            .value()
-                            .map(hash ->
-                                    new MemberState(
-                                            revision,
-                                            hash.getCompactRevision(),
-                                            hash.getHash(),
-                                            all.getKvsList()));
-                });
+    private static MemberHash hashOf(HashKVResponse its) {
+        long revision = its.getHeader().getRevision();
+        return new MemberHash(revision, its.getCompactRevision(), its.getHash());
     }
 
-    private static Optional<GuaranteeViolation> broken(Guarantee guarantee, String text) {
-        return Optional.of(guarantee.broken(System.nanoTime(), text));
+    private boolean areEqual(List<Optional<MemberHash>> hashes) {
+        long last = recording.recordedRevision();
+        return Set.copyOf(hashes).size() == 1
+                && hashes.getFirst().filter(first -> first.revision == last).isPresent();
     }
 }

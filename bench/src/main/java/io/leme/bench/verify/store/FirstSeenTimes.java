@@ -1,55 +1,43 @@
 package io.leme.bench.verify.store;
 
+import io.leme.bench.verify.recording.MemberWatchStream.Delivery;
+import io.leme.bench.verify.recording.MemberWatchStream.WatchRecord;
+import io.leme.bench.verify.recording.RecordedHistory;
+import io.leme.bench.verify.recording.RecordedHistory.Commit;
 import io.leme.wire.kv.Event;
-import io.leme.wire.rpc.TxnRequest;
-import io.leme.wire.rpc.TxnResponse;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /// For each revision, the first time at which a client observed it or a later one. It was committed
 /// by then.
 final class FirstSeenTimes {
-    private final long baseRevision;
-    private final long[] firstNanos;
+    private final NavigableMap<Long, Long> times = new TreeMap<>();
 
-    FirstSeenTimes(History history) {
-        baseRevision = history.baseRevision();
-        firstNanos = history.commits().stream().mapToLong(Commit::receivedNanos).toArray();
-        for (Call<TxnRequest, TxnResponse> call : history.kvCalls()) {
-            call.outcome()
-                    .value()
-                    .ifPresent(
-                            response -> add(response.getHeader().getRevision(), call.returned()));
+    FirstSeenTimes(RecordedHistory history) {
+        history.all(Commit.class).forEach(commit -> add(commit.revision(), commit.receivedNanos()));
+        history.all(KvCall.class).forEach(call -> add(call.revision(), call.returned()));
+        history.all(WatchRecord.class).forEach(watch -> watch.deliveries().forEach(this::add));
+        // A revision that the history lacks is a violation of its own.
+        times.tailMap(history.lastRevision(), false).clear();
+        for (long revision = history.lastRevision();
+                revision > history.baseRevision();
+                revision--) {
+            add(revision - 1, firstNanos(revision));
         }
-        for (WatchRecord watch : history.watches()) {
-            for (WatchRecord.Delivery delivery : watch.deliveries()) {
-                for (Event event : delivery.response().getEventsList()) {
-                    add(event.getKv().getModRevision(), delivery.receivedNanos());
-                }
-            }
-        }
-        for (int i = firstNanos.length - 2; i >= 0; i--) {
-            add(baseRevision + 1 + i, firstNanos[i + 1]);
+    }
+
+    private void add(Delivery delivery) {
+        for (Event event : delivery.response().getEventsList()) {
+            add(event.getKv().getModRevision(), delivery.receivedNanos());
         }
     }
 
     private void add(long revision, long nanos) {
-        if (isRecorded(revision) && nanos - firstNanos(revision) < 0) {
-            firstNanos[index(revision)] = nanos;
-        }
+        times.merge(revision, nanos, Math::min);
     }
 
+    /// The largest time for a revision that the history lacks.
     long firstNanos(long revision) {
-        return firstNanos[index(revision)];
-    }
-
-    boolean wasSeenBefore(long revision, long nanos) {
-        return isRecorded(revision) && firstNanos(revision) - nanos < 0;
-    }
-
-    private boolean isRecorded(long revision) {
-        return revision > baseRevision && revision - baseRevision <= firstNanos.length;
-    }
-
-    private int index(long revision) {
-        return Math.toIntExact(revision - baseRevision - 1);
+        return times.getOrDefault(revision, Long.MAX_VALUE);
     }
 }

@@ -1,7 +1,6 @@
 package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
-import io.leme.wire.rpc.RangeRequest;
 
 /// The key prefixes of a round. Each is written by one kind of client, so that the cause of a
 /// revision follows from its key.
@@ -30,10 +29,5 @@ final class KeyLayout {
 
     static boolean isLockKey(ByteString key) {
         return key.startsWith(bytes(LOCK + "/"));
-    }
-
-    /// A range of all keys.
-    static RangeRequest.Builder everything() {
-        return RangeRequest.newBuilder().setKey(bytes("\0")).setRangeEnd(bytes("\0"));
     }
 }

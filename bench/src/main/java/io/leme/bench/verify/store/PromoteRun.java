@@ -76,12 +76,8 @@ final class PromoteRun implements AutoCloseable {
     }
 
     private boolean execute(PrintStream out) {
-        List<SnapshotDownload.Member> endpoints =
-                urls().map(url ->
-                                new SnapshotDownload.Member(
-                                        url, Optional.empty(), Optional.empty(), Optional.empty()))
-                        .toList();
-        try (var command = new PromoteCommand(endpoints, out)) {
+
+        try (var command = new PromoteCommand(urls().map(PromoteRun::plain).toList(), out)) {
             if (aborts) {
                 command.abort();
                 return true;
@@ -91,6 +87,11 @@ final class PromoteRun implements AutoCloseable {
             out.println(failure.getMessage());
             return false;
         }
+    }
+
+    private static SnapshotDownload.Member plain(URI url) {
+        return new SnapshotDownload.Member(
+                url, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private Stream<URI> urls() {
@@ -110,7 +111,6 @@ final class PromoteRun implements AutoCloseable {
 
     private boolean holdsWrites() {
         return ClusterPair.status(members.getFirst())
-                .value()
                 .filter(status -> status.getPhase() == FollowStatus.Phase.PROMOTING)
                 .isPresent();
     }

@@ -1,10 +1,11 @@
 package io.leme.bench.verify.store;
 
 import com.google.protobuf.ByteString;
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.DeleteRangeRequest;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;
@@ -64,7 +65,7 @@ final class RandomKvRequests {
             long past = recording.seenRevision() - random.nextInt(MAX_REVISIONS_BACK);
             range.setRevision(Math.max(recording.baseRevision(), past));
         }
-        return Transactions.of(RequestOp.newBuilder().setRequestRange(range));
+        return Transactions.of(Transactions.op(range));
     }
 
     void learn(TxnResponse response) {
@@ -86,19 +87,14 @@ final class RandomKvRequests {
         return TxnRequest.newBuilder()
                 .addCompare(unchanged)
                 .addSuccess(put(key))
-                .addFailure(
-                        RequestOp.newBuilder()
-                                .setRequestRange(RangeRequest.newBuilder().setKey(key)))
+                .addFailure(Transactions.op(KeySpan.of(key).range()))
                 .build();
     }
 
     /// etcd refuses a branch that writes a key twice, so the keys follow each other.
     private TxnRequest transaction() {
         int first = random.nextInt(GROUPS * KEYS_IN_GROUP);
-        var deletion =
-                DeleteRangeRequest.newBuilder()
-                        .setKey(key(first + 1))
-                        .setPrevKv(random.nextBoolean());
+
         var nested =
                 TxnRequest.newBuilder()
                         .addCompare(comparison())
@@ -107,7 +103,7 @@ final class RandomKvRequests {
         return TxnRequest.newBuilder()
                 .addCompare(comparison())
                 .addSuccess(put(key(first)))
-                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(deletion))
+                .addSuccess(deletion(KeySpan.of(key(first + 1))))
                 .addSuccess(read())
                 .addFailure(put(key(first)))
                 .addFailure(RequestOp.newBuilder().setRequestTxn(nested))
@@ -131,34 +127,29 @@ final class RandomKvRequests {
 
     private RequestOp.Builder put(ByteString key) {
         int padding = random.nextInt(VALUES_FOR_ONE_LARGE) == 0 ? LARGE_VALUE_BYTES : 0;
-        ByteString value = KeyLayout.bytes(recording.uniqueValue() + ".".repeat(padding));
-        return RequestOp.newBuilder()
-                .setRequestPut(
-                        PutRequest.newBuilder()
-                                .setKey(key)
-                                .setValue(value)
-                                .setPrevKv(random.nextBoolean()));
+        var put = Transactions.put(key, recording.round().uniqueValue() + ".".repeat(padding));
+        put.getRequestPutBuilder().setPrevKv(random.nextBoolean());
+        return put;
     }
 
     /// The first group is deleted as a whole, and the keys of the others one by one.
     private RequestOp.Builder deletion() {
         int number = random.nextInt(GROUPS * KEYS_IN_GROUP);
         KeySpan span = number < KEYS_IN_GROUP ? group(0) : KeySpan.of(key(number));
-        return RequestOp.newBuilder()
-                .setRequestDeleteRange(
-                        DeleteRangeRequest.newBuilder()
-                                .setKey(span.key())
-                                .setRangeEnd(span.end())
-                                .setPrevKv(random.nextBoolean()));
+        return deletion(span);
+    }
+
+    private RequestOp.Builder deletion(KeySpan span) {
+        var delete = DeleteRangeRequest.newBuilder().setKey(span.key()).setRangeEnd(span.end());
+        return RequestOp.newBuilder().setRequestDeleteRange(delete.setPrevKv(random.nextBoolean()));
     }
 
     private RequestOp.Builder read() {
-        return RequestOp.newBuilder().setRequestRange(range());
+        return Transactions.op(range());
     }
 
     private RangeRequest.Builder range() {
-        KeySpan span = anySpan(random);
-        var range = RangeRequest.newBuilder().setKey(span.key()).setRangeEnd(span.end());
+        RangeRequest.Builder range = anySpan(random).range();
         return switch (random.nextInt(8)) {
             case 0 -> range.setCountOnly(true);
             case 1 -> range.setKeysOnly(true);

@@ -1,17 +1,19 @@
 package io.leme.bench.verify.store;
 
+import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RequestOp;
-import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -35,32 +37,28 @@ final class RoamingCaller {
     private GrpcEndpoint member;
     private Duration deadline = DEADLINE;
 
-    RoamingCaller(
-            Supplier<List<GrpcEndpoint>> members, Recording recording, RandomGenerator random) {
+    record TimedCall<R>(String member, long invoked, long returned, CallOutcome<R> outcome) {}
+
+    RoamingCaller(Supplier<List<GrpcEndpoint>> members, Recording recording) {
         this.members = members;
         this.recording = recording;
-        this.random = random;
+        this.random = recording.round().newRandom();
         this.member = anyMember();
     }
 
     GrpcEndpoint anyMember() {
-        List<GrpcEndpoint> all = members.get();
-        return all.get(random.nextInt(all.size()));
+        return RoundContext.any(members.get(), random);
     }
 
-    /// False for a member of a cluster from which the clients have moved away.
-    boolean mayUse(GrpcEndpoint candidate) {
-        return members.get().contains(candidate);
-    }
-
-    <Q, R> Call<Q, R> call(MethodDescriptor<Q, R> method, Q request) {
+    <Q, R> TimedCall<R> call(MethodDescriptor<Q, R> method, Q request) {
         long invoked = System.nanoTime();
-        if (!mayUse(member)) {
+        // The clients may have moved to another cluster.
+        if (!members.get().contains(member)) {
             member = anyMember();
         }
         CallOutcome<R> outcome = member.call(method, request, deadline);
-        var call = new Call<>(member.name(), invoked, System.nanoTime(), request, outcome);
-        recording.latencies().add(invoked, call.returned(), outcome.isAnswered());
+        var call = new TimedCall<>(member.name(), invoked, System.nanoTime(), outcome);
+        recording.round().latencies().add(invoked, call.returned(), outcome.isAnswered());
         if (!recording.isOfNamespace() || call.returned() - invoked < DEADLINE.toNanos()) {
             deadline = DEADLINE;
         } else if (deadline.compareTo(PATIENT_DEADLINE) < 0) {
@@ -77,42 +75,30 @@ final class RoamingCaller {
 
     /// Sends a transaction of one request without comparisons by the RPC of that request, and
     /// records the call.
-    Call<TxnRequest, TxnResponse> send(TxnRequest txn) {
-        boolean single = txn.getCompareCount() == 0 && txn.getSuccessCount() == 1;
-        RequestOp op = single ? txn.getSuccess(0) : RequestOp.getDefaultInstance();
-        ResponseOp.Builder result = ResponseOp.newBuilder();
-        Call<?, TxnResponse> sent =
+    KvCall send(TxnRequest txn) {
+        RequestOp op = Transactions.only(txn);
+        TimedCall<?> sent =
                 switch (op.getRequestCase()) {
-                    case REQUEST_RANGE ->
-                            asTxn(
-                                    call(KVGrpc.getRangeMethod(), op.getRequestRange()),
-                                    range ->
-                                            Transactions.of(
-                                                    range.getHeader(),
-                                                    result.setResponseRange(range)));
-                    case REQUEST_PUT ->
-                            asTxn(
-                                    call(KVGrpc.getPutMethod(), op.getRequestPut()),
-                                    put ->
-                                            Transactions.of(
-                                                    put.getHeader(), result.setResponsePut(put)));
+                    case REQUEST_RANGE -> call(KVGrpc.getRangeMethod(), op.getRequestRange());
+                    case REQUEST_PUT -> call(KVGrpc.getPutMethod(), op.getRequestPut());
                     case REQUEST_DELETE_RANGE ->
-                            asTxn(
-                                    call(KVGrpc.getDeleteRangeMethod(), op.getRequestDeleteRange()),
-                                    deleted ->
-                                            Transactions.of(
-                                                    deleted.getHeader(),
-                                                    result.setResponseDeleteRange(deleted)));
+                            call(KVGrpc.getDeleteRangeMethod(), op.getRequestDeleteRange());
                     case REQUEST_TXN, REQUEST_NOT_SET -> call(KVGrpc.getTxnMethod(), txn);
                 };
-        var call = new Call<>(sent.member(), sent.invoked(), sent.returned(), txn, sent.outcome());
-        recording.addKvCall(call);
+        CallOutcome<TxnResponse> outcome = sent.outcome().map(Transactions::ofResponse);
+        var call = new KvCall(sent.member(), sent.invoked(), sent.returned(), txn, outcome);
+        recording.add(call);
+        recording.see(call.revision());
         return call;
     }
 
-    private static <Q, R> Call<Q, TxnResponse> asTxn(
-            Call<Q, R> call, Function<R, TxnResponse> conversion) {
-        return call.withOutcome(call.outcome().map(conversion));
+    /// Writes a key that other requests do not use. It begins with a read, so that
+    /// [KeyTraffic#servedSince] does not take a write at a source for service by its standby.
+    KvCall writeDirectly() {
+        ByteString key = KeyLayout.bytes(KeyLayout.DIRECT);
+        var txn = TxnRequest.newBuilder().addSuccess(Transactions.op(KeySpan.of(key).range()));
+        txn.addSuccess(Transactions.put(key, recording.round().uniqueValue()));
+        return send(txn.build());
     }
 
     /// Waits for a random time with this mean.

@@ -1,11 +1,13 @@
 package io.leme.bench.verify.store;
 
 import io.leme.bench.verify.FaultCampaign;
-import io.leme.bench.verify.GuaranteeViolation;
+import io.leme.bench.verify.FaultSchedule;
+import io.leme.bench.verify.FaultSchedule.SystemUnderFaults;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.RoundPlan;
 import io.leme.bench.verify.RoundReport;
-import io.leme.bench.verify.fault.FaultSchedule;
-import io.leme.bench.verify.fault.SystemUnderFaults;
-import io.leme.testbed.cluster.CallOutcome;
+import io.leme.bench.verify.recording.RecordedHistory;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
@@ -14,32 +16,21 @@ import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.SavedSnapshot;
 import io.leme.testbed.fault.StoreFaults;
-import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.RangeResponse;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
-import java.util.function.Function;
-import java.util.random.RandomGenerator;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// A round on a store. If snapshots are among the faults, its last quarter runs on a cluster that
 /// is restored from one.
 ///
 /// @param sizes of clusters, which the seeds take in turn
-/// @param rate the most requests for keys in a second
-/// @param bound within which a connected quorum has to serve
 /// @param everyKind whether the round goes on until each kind of fault has happened
 public record StoreRound(
-        ServerProgram store,
-        List<Integer> sizes,
-        Set<FaultKind> kinds,
-        int rate,
-        Duration bound,
-        boolean everyKind)
+        ServerProgram store, List<Integer> sizes, Set<FaultKind> kinds, boolean everyKind)
         implements FaultCampaign.Round {
     private static final List<Integer> ELECTION_MILLIS = List.of(500, 1000);
 
@@ -48,134 +39,75 @@ public record StoreRound(
 
     private static final int RESTORED_SHARE_DIVISOR = 4;
 
-    /// @param snapshot the last one that was saved
-    private record ClusterRun(
-            RoundReport report, History history, Optional<SavedSnapshot> snapshot) {}
-
-    public StoreRound {
-        sizes = List.copyOf(sizes);
-        kinds = Set.copyOf(kinds);
-    }
-
     @Override
-    public List<RoundReport> run(long seed, Duration duration, Path directory)
+    public List<RoundReport> run(RoundPlan plan, Consumer<String> progress)
             throws IOException, InterruptedException {
-        var random = new SplittableRandom(seed);
-        ClusterSettings settings = settings(seed, random);
-        Duration restored =
-                kinds.contains(FaultKind.SNAPSHOT)
-                        ? duration.dividedBy(RESTORED_SHARE_DIVISOR)
-                        : Duration.ZERO;
-        ClusterRun first;
-        try (var cluster = LocalCluster.start(settings, directory, "m")) {
-            first =
-                    run(
-                            cluster,
-                            seed,
-                            random.split(),
-                            duration.minus(restored),
-                            directory,
-                            Optional.empty());
+        var election = Duration.ofMillis(RoundContext.any(ELECTION_MILLIS, plan.random()));
+        int snapshotCount = RoundContext.any(SNAPSHOT_COUNTS, plan.random());
+        ClusterSettings settings = settings(plan.seed(), election, snapshotCount);
+        String title = settings.size() == 1 ? "1 member" : settings.size() + " members";
+        Duration share = plan.duration().dividedBy(RESTORED_SHARE_DIVISOR);
+        Duration restored = kinds.contains(FaultKind.SNAPSHOT) ? share : Duration.ZERO;
+        RecordedHistory history;
+        RoundReport first;
+        SavedSnapshot snapshot;
+        try (var cluster = LocalCluster.start(settings, plan.directory(), "m");
+                var round = new RoundContext(plan, cluster::members)) {
+            var system = new StoreSystem(cluster, Recording.ofStore(round, cluster::members));
+            history = system.run(kinds, plan.duration().minus(restored), everyKind);
+            first = round.report(title);
+            if (!first.passed() || system.faults.snapshot().isEmpty()) {
+                return List.of(first);
+            }
+            snapshot = system.faults.snapshot().get();
         }
-        if (!first.report().passed() || first.snapshot().isEmpty()) {
-            return List.of(first.report());
-        }
-        try (var cluster =
-                LocalCluster.restore(settings, directory, first.snapshot().get().file())) {
-            return List.of(
-                    first.report(),
-                    run(cluster, seed, random.split(), restored, directory, Optional.of(first))
-                            .report());
+        try (var cluster = LocalCluster.restore(settings, plan.directory(), snapshot.file());
+                var round = new RoundContext(plan, cluster::members)) {
+            var recording = Recording.ofStore(round, cluster::members);
+            HistoryChecks.restoreViolation(history, snapshot.leastRevision(), recording.base())
+                    .ifPresent(round::add);
+            var _ = new StoreSystem(cluster, recording).run(kinds, restored, false);
+            return List.of(first, round.report(title + ", restored"));
         }
     }
 
-    private ClusterSettings settings(long seed, RandomGenerator random) {
+    /// Those of a cluster with the disks and clocks that the faults need.
+    ///
+    /// @param turn selects the size
+    ClusterSettings settings(long turn, Duration electionTimeout, int snapshotCount) {
         return new ClusterSettings(
                 store,
-                sizes.get(Math.floorMod(seed, sizes.size())),
+                sizes.get(Math.floorMod(turn, sizes.size())),
                 Network.FAULTY,
-                Duration.ofMillis(ELECTION_MILLIS.get(random.nextInt(ELECTION_MILLIS.size()))),
-                SNAPSHOT_COUNTS.get(random.nextInt(SNAPSHOT_COUNTS.size())),
+                electionTimeout,
+                snapshotCount,
                 kinds.contains(FaultKind.FULL_DISK) || kinds.contains(FaultKind.POWER_CUT),
                 kinds.contains(FaultKind.CLOCK_JUMP));
     }
 
-    /// @param origin from whose snapshot the cluster was restored
-    private ClusterRun run(
-            LocalCluster cluster,
-            long seed,
-            SplittableRandom random,
-            Duration duration,
-            Path directory,
-            Optional<ClusterRun> origin)
-            throws IOException, InterruptedException {
-        var recording = new Recording(readAll(cluster, bound));
-        var faults = new StoreFaults(cluster, directory);
-        var schedule =
-                new FaultSchedule(
-                        faults.types(kinds),
-                        new StoreAvailability(cluster, faults, recording),
-                        bound,
-                        random.split(),
-                        recording);
-        try (var traffic = Traffic.onStore(cluster::members, recording, rate, random.split())) {
-            boolean served = schedule.run(duration, everyKind && origin.isEmpty());
+    /// One cluster with its clients, which reports to the fault schedule whether it is serving.
+    private static final class StoreSystem implements SystemUnderFaults {
+        private final LocalCluster cluster;
+        private final Recording recording;
+        private final StoreFaults faults;
+        private final KeyTraffic traffic;
+        private long lastLook = System.nanoTime();
+
+        StoreSystem(LocalCluster cluster, Recording recording) {
+            this.cluster = cluster;
+            this.recording = recording;
+            this.faults = new StoreFaults(cluster, recording.round().plan().directory());
+            this.traffic = KeyTraffic.onStore(recording);
+        }
+
+        RecordedHistory run(Set<FaultKind> kinds, Duration duration, boolean everyKind)
+                throws IOException, InterruptedException {
+            new FaultSchedule(faults.types(kinds), this, recording.round())
+                    .run(duration, everyKind);
             traffic.stop();
-            if (served) {
-                new FinalStateCheck(cluster, recording, bound).run().ifPresent(recording::add);
-            }
+            return HistoryChecks.check(recording);
         }
-        History history =
-                check(
-                        recording,
-                        base ->
-                                origin.flatMap(run ->
-                                        HistoryChecks.restoreViolation(
-                                                run.history(),
-                                                run.snapshot().orElseThrow().leastRevision(),
-                                                base)),
-                        directory.resolve("history.log"));
-        String title = describe(cluster.settings()) + (origin.isPresent() ? ", restored" : "");
-        var report = recording.report(seed, title, () -> StoreAnomaly.injectAll(history, random));
-        return new ClusterRun(report, history, faults.snapshot());
-    }
 
-    /// Records the violations of the history, and writes it to the file if there are any.
-    ///
-    /// @param baseCheck of the keys with which the history begins
-    static History check(
-            Recording recording,
-            Function<RangeResponse, Optional<GuaranteeViolation>> baseCheck,
-            Path file)
-            throws IOException {
-        History history = recording.history();
-        // A cluster that has stopped serving may have left the last revisions unrecorded.
-        if (!recording.hasViolations() || recording.isComplete()) {
-            HistoryChecks.violations(history).forEach(recording::add);
-        }
-        baseCheck.apply(history.base()).ifPresent(recording::add);
-        if (recording.hasViolations()) {
-            history.write(file, recording.latencies().startNanos());
-        }
-        return history;
-    }
-
-    static RangeResponse readAll(LocalCluster cluster, Duration bound) throws IOException {
-        CallOutcome<RangeResponse> outcome =
-                cluster.members()
-                        .getFirst()
-                        .call(KVGrpc.getRangeMethod(), KeyLayout.everything().build(), bound);
-        return outcome.value()
-                .orElseThrow(() -> new IOException("the first read has failed: " + outcome));
-    }
-
-    private static String describe(ClusterSettings settings) {
-        return settings.size() == 1 ? "1 member" : settings.size() + " members";
-    }
-
-    /// Reports to the fault schedule whether the store is serving.
-    record StoreAvailability(LocalCluster cluster, StoreFaults faults, Recording recording)
-            implements SystemUnderFaults {
         @Override
         public boolean isDue() {
             return faults.allowService();
@@ -185,27 +117,22 @@ public record StoreRound(
         /// does.
         @Override
         public boolean servedSince(long nanos) {
-            if (recording.takeSpaceExceeded()) {
-                cluster.members().stream()
-                        .filter(member -> !member.isClaimed())
-                        .forEach(member -> member.disarmSpaceAlarms());
+            long since = lastLook;
+            lastLook = System.nanoTime();
+            Stream<KvCall> recent = recording.since(since, KvCall.class);
+            if (recent.anyMatch(call -> call.outcome().failedWith("database space exceeded"))) {
+                cluster.unclaimed().forEach(LocalMember::disarmSpaceAlarms);
             }
-            return recording.servedSince(nanos);
+            return traffic.servedSince(nanos);
         }
 
         @Override
         public Optional<String> stuckServer() {
-            ServerProgram store = cluster.settings().store();
             return cluster.unaffected().stream()
-                    .filter(_ -> store.containsFaults())
+                    .filter(_ -> cluster.settings().store().containsFaults())
                     .filter(member -> !member.read(false).isAnswered())
                     .map(LocalMember::name)
                     .findFirst();
-        }
-
-        @Override
-        public Optional<String> unexpectedExit() throws IOException {
-            return cluster.supervise();
         }
     }
 }

@@ -1,7 +1,5 @@
 package io.leme.bench.verify.store;
 
-import io.leme.wire.rpc.TxnRequest;
-import io.leme.wire.rpc.TxnResponse;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What has happened in the switches of a round or of a campaign.
-final class SwitchCounts {
+public final class SwitchCounts {
     final Map<PromoteRun.Stage, Integer> kills = new EnumMap<>(PromoteRun.Stage.class);
     final Map<PromoteRun.Stage, Integer> faults = new EnumMap<>(PromoteRun.Stage.class);
     int switches;
@@ -21,9 +19,9 @@ final class SwitchCounts {
     private int failedWrites;
     private long longestWriteNanos;
 
-    void addWithoutFault(List<Call<TxnRequest, TxnResponse>> writes) {
+    void addWithoutFault(List<KvCall> writes) {
         withoutFault++;
-        for (Call<?, ?> write : writes) {
+        for (KvCall write : writes) {
             longestWriteNanos = Math.max(longestWriteNanos, write.returned() - write.invoked());
             if (!write.outcome().isAnswered() && !write.outcome().failedWith("lease not found")) {
                 failedWrites++;

@@ -1,13 +1,19 @@
 package io.leme.bench.verify.store;
 
+import io.leme.bench.verify.ActiveFaults;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.MessageText;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.recording.MemberWatchStream;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.bench.verify.store.PromoteRun.Stage;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Polling.Condition;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatus.Phase;
-import io.leme.wire.rpc.RequestOp;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,43 +24,39 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// One switch, as an operator makes it: moves the clients to the standby, and runs `leme promote`
-/// until it is promoted. After a violation no wait blocks, so that the round ends.
+/// until it is promoted.
 final class SwitchScript {
-
+    private static final List<Stage> STAGES = List.of(Stage.values());
     private static final int MAX_COMMANDS = 12;
     private static final int SWITCHES_FOR_ONE_KILL = 3;
 
-    private final SwitchRound.Settings settings;
+    private final SwitchRound settings;
     private final ClusterPair pair;
     private final Recording recording;
     private final SwitchCounts counts;
-    private final Path logs;
+    private final KeyTraffic traffic;
+    private final RoundContext round;
     private final SplittableRandom random;
+    private final ActiveFaults active;
     private final SwitchFaults faults;
     private Optional<Stage> kill;
     private boolean killed;
     private int commands;
     private FollowStatus status = FollowStatus.getDefaultInstance();
 
-    SwitchScript(
-            SwitchRound.Settings settings,
-            ClusterPair pair,
-            Recording recording,
-            SwitchCounts counts,
-            Path logs,
-            SplittableRandom random) {
+    SwitchScript(SwitchRound settings, ClusterPair pair, KeyTraffic traffic, SwitchCounts counts) {
         this.settings = settings;
         this.pair = pair;
-        this.recording = recording;
+        this.recording = traffic.recording();
+        this.traffic = traffic;
         this.counts = counts;
-        this.logs = logs;
-        this.random = random;
-        this.faults = new SwitchFaults(pair, settings.kinds(), recording, random.split());
-        List<Stage> stages = List.of(Stage.values());
-        this.kill =
-                random.nextInt(SWITCHES_FOR_ONE_KILL) == 0
-                        ? Optional.of(stages.get(random.nextInt(stages.size())))
-                        : Optional.empty();
+        this.round = recording.round();
+        // Not of the clients' seeds, so that the rate does not change the switches.
+        this.random = round.plan().random().split();
+        this.active = new ActiveFaults(round);
+        this.faults = new SwitchFaults(pair, settings.leme().kinds(), active, random.split());
+        boolean kills = random.nextInt(SWITCHES_FOR_ONE_KILL) == 0;
+        this.kill = kills ? Optional.of(RoundContext.any(STAGES, random)) : Optional.empty();
     }
 
     void run() throws IOException, InterruptedException {
@@ -67,17 +69,19 @@ final class SwitchScript {
         try (var closer = new Closer()) {
             var watches = new ArrayList<LastingWatch>();
             for (LocalMember member : pair.follower().members()) {
-                if (!recording.hasViolations()) {
-                    watches.add(closer.add(new LastingWatch(member, recording, settings.bound())));
+                if (!round.hasViolations()) {
+                    var stream =
+                            closer.add(new MemberWatchStream(member.endpoint(), recording::add));
+                    watches.add(new LastingWatch(member, member.process(), stream, round));
                     watches.getLast().create();
                 }
             }
-            while (status.getPhase() != Phase.PROMOTED && !recording.hasViolations()) {
+            while (status.getPhase() != Phase.PROMOTED && !round.hasViolations()) {
                 attempt();
             }
             checkFence();
             for (LastingWatch watch : watches) {
-                if (!recording.hasViolations()) {
+                if (!round.hasViolations()) {
                     watch.awaitEventAfter(status.getPromotedRevision(), !faults.begun().isEmpty());
                 }
             }
@@ -88,7 +92,7 @@ final class SwitchScript {
     /// A command that was killed is repeated or aborted at once, while the faults last.
     private void attempt() throws IOException, InterruptedException {
         PromoteRun last = execute(false);
-        if (recording.hasViolations()) {
+        if (round.hasViolations()) {
             return;
         }
         boolean aborts = !last.hasSucceeded() && random.nextBoolean();
@@ -103,9 +107,8 @@ final class SwitchScript {
         if (last.hasSucceeded()
                 ? promoted == aborts
                 : last.hasPrinted(promoted ? "not promoted" : "too late")) {
-            report(
-                    Guarantee.PROMOTION,
-                    "the standby is %s after:%n%s".formatted(status.getPhase(), last.output()));
+            String text = "the standby is %s after:%n%s";
+            report(Guarantee.PROMOTION, text.formatted(status.getPhase(), last.output()));
         } else if (!promoted && commands >= MAX_COMMANDS) {
             report(Guarantee.LIVENESS, "leme promote keeps failing:\n" + last.output());
         }
@@ -113,7 +116,8 @@ final class SwitchScript {
 
     /// Returns when the command has ended or was killed.
     private PromoteRun execute(boolean aborts) throws IOException, InterruptedException {
-        Path log = logs.resolve("promote-%d-%d.log".formatted(counts.switches + 1, ++commands));
+        String name = "promote-%d-%d.log".formatted(counts.switches + 1, ++commands);
+        Path log = round.plan().directory().resolve(name);
         try (var command = new PromoteRun(pair, aborts, log, random)) {
             if ((kill.isPresent() && !aborts) || (killed && random.nextBoolean())) {
                 command.startProcess(settings.promoteCommand());
@@ -121,18 +125,7 @@ final class SwitchScript {
                 command.startThread();
             }
             killed = false;
-            await(
-                    "leme promote does not end",
-                    Polling.FAST,
-                    () -> {
-                        faults.beginDue(command);
-                        killed =
-                                kill.isPresent()
-                                        && command.hasReached(kill.get())
-                                        && !command.hasEnded();
-                        return killed || command.hasEnded();
-                    });
-
+            await("leme promote does not end", Polling.FAST, () -> isOver(command));
             if (killed) {
                 counts.kills.merge(kill.orElseThrow(), 1, Integer::sum);
                 kill = Optional.empty();
@@ -145,20 +138,27 @@ final class SwitchScript {
         }
     }
 
+    /// Begins the faults that are due. True if the command has ended, or is to be killed.
+    private boolean isOver(PromoteRun command) throws IOException, InterruptedException {
+        faults.beginDue(command);
+        killed = kill.isPresent() && command.hasReached(kill.get()) && !command.hasEnded();
+        return killed || command.hasEnded();
+    }
+
     /// Waits for the end of the faults and of the attempt. Clients must then be served without the
     /// help of an operator, so an aborted attempt may leave no fence.
     private void recover() throws IOException, InterruptedException {
-        await("a fault does not end", () -> !faults.isActive());
+        await("a fault does not end", active::endDue);
         long from = System.nanoTime();
-        await("the standby does not serve", () -> hasSettled() && recording.servedSince(from));
-        recording.addRecovery(System.nanoTime() - from);
+        await("the standby does not serve", () -> hasSettled() && traffic.servedSince(from));
+        round.addRecovery(System.nanoTime() - from);
     }
 
     /// Whether each member of the standby serves reads, and no promotion is under way.
     private boolean hasSettled() {
-        if (settings.kinds().contains(FaultKind.FULL_DISK)) {
-            Stream.of(pair.source(), pair.follower())
-                    .forEach(side -> side.members().getFirst().disarmSpaceAlarms());
+        if (settings.leme().kinds().contains(FaultKind.FULL_DISK)) {
+            pair.source().members().getFirst().disarmSpaceAlarms();
+            pair.follower().members().getFirst().disarmSpaceAlarms();
         }
         // Asked before the reads too, because a fenced cluster that does not follow yet serves
         // them.
@@ -170,10 +170,8 @@ final class SwitchScript {
     }
 
     private Phase readStatus() {
-        status =
-                ClusterPair.status(pair.follower().members().getFirst())
-                        .value()
-                        .orElse(FollowStatus.getDefaultInstance());
+        LocalMember first = pair.follower().members().getFirst();
+        status = ClusterPair.status(first).orElse(FollowStatus.getDefaultInstance());
         return status.getPhase();
     }
 
@@ -181,9 +179,9 @@ final class SwitchScript {
     /// only as a standby.
     void checkFence() throws IOException, InterruptedException {
         for (LocalMember member : pair.source().members()) {
-            var caller = new RoamingCaller(() -> List.of(member.endpoint()), recording, random);
+            var caller = new RoamingCaller(() -> List.of(member.endpoint()), recording);
             await(member + " does not respond", () -> member.status().isPresent());
-            var _ = caller.send(Traffic.directWrite(recording));
+            var _ = caller.writeDirectly();
             await(member + " does not tell its revision", () -> checkRevision(member));
         }
     }
@@ -194,73 +192,62 @@ final class SwitchScript {
         Optional<Phase> phase =
                 pair.source().isEtcd()
                         ? Optional.of(Phase.NONE)
-                        : ClusterPair.status(member).value().map(FollowStatus::getPhase);
+                        : ClusterPair.status(member).map(FollowStatus::getPhase);
         if (revision.isEmpty() || phase.isEmpty()) {
             return false;
         }
-        if (revision.get() > status.getPromotedRevision()
+        long promoted = status.getPromotedRevision();
+        if (revision.get() > promoted
                 && (phase.get() == Phase.NONE || phase.get() == Phase.PROMOTED)) {
-            report(
-                    Guarantee.PROMOTION,
-                    "both clusters take writes: %s is at revision %d after the promotion at %d"
-                            .formatted(member, revision.get(), status.getPromotedRevision()));
+            String text =
+                    "both clusters take writes: %s is at revision %d after the promotion at %d";
+            report(Guarantee.PROMOTION, text.formatted(member, revision.get(), promoted));
         }
         return true;
     }
 
     private void count(long from) {
         faults.begun().forEach(fault -> counts.faults.merge(fault.stage(), 1, Integer::sum));
-        if (recording.hasViolations()) {
+        if (round.hasViolations()) {
             return;
         }
         counts.switches++;
         if (faults.begun().isEmpty()) {
             List<String> names = pair.serving().stream().map(LocalMember::name).toList();
+            Stream<KvCall> calls = recording.since(from, KvCall.class);
             counts.addWithoutFault(
-                    recording.history().kvCalls().stream()
-                            .filter(call ->
-                                    call.invoked() - from > 0 && names.contains(call.member()))
-                            .filter(call ->
-                                    !Transactions.requests(call.request())
-                                            .allMatch(RequestOp::hasRequestRange))
+                    calls.filter(call -> call.invoked() - from > 0 && call.mayWrite())
+                            .filter(call -> names.contains(call.member()))
                             .toList());
         }
     }
 
-    private void await(String failure, Polling.Condition<IOException> condition)
+    private void await(String failure, Condition<IOException> condition)
             throws IOException, InterruptedException {
         await(failure, Polling.NORMAL, condition);
     }
 
-    /// Meanwhile ends faults, and restarts the members that a fault has made exit.
-    private void await(String failure, Duration interval, Polling.Condition<IOException> condition)
+    /// Meanwhile ends the faults that are due.
+    private void await(String failure, Duration interval, Condition<IOException> condition)
             throws IOException, InterruptedException {
-        Polling.Condition<IOException> over =
+        Duration bound = round.plan().bound();
+        Condition<IOException> over =
                 () -> {
-                    faults.endDue();
-                    for (ClusterPair.Side side : List.of(pair.source(), pair.follower())) {
-                        side.cluster()
-                                .supervise()
-                                .ifPresent(exit -> recording.addViolation("crash", exit));
-                    }
-                    return recording.hasViolations() || condition.holds();
+                    var _ = active.endDue();
+                    return condition.holds();
                 };
-        if (!recording.hasViolations() && !Polling.until(settings.bound(), interval, over)) {
+        if (round.timesOut(bound, interval, over)) {
+            String text = "%s within %d s; the standby reports {%s}";
             report(
                     Guarantee.LIVENESS,
-                    "%s within %d s; the standby reports {%s}"
-                            .formatted(
-                                    failure, settings.bound().toSeconds(), MessageText.of(status)));
+                    MessageText.format(text, failure, bound.toSeconds(), status));
         }
     }
 
-    private void report(Guarantee guarantee, String text) {
-        if (!recording.hasViolations()) {
-            recording.add(
-                    guarantee.broken(
-                            System.nanoTime(),
-                            "switch %d, with the faults %s: %s"
-                                    .formatted(counts.switches + 1, faults.begun(), text)));
+    private void report(Guarantee guarantee, String problem) {
+        if (!round.hasViolations()) {
+            String text = "switch %d, with the faults %s: %s";
+            round.addViolation(guarantee, text, counts.switches + 1, faults.begun(), problem);
         }
     }
 }

@@ -1,20 +1,45 @@
 package io.leme.bench.verify.store;
 
+import com.google.protobuf.ByteString;
+import io.leme.wire.rpc.DeleteRangeResponse;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Turns single requests into transactions, and looks into transactions.
 final class Transactions {
     private Transactions() {}
 
+    static RequestOp.Builder op(RangeRequest.Builder range) {
+        return RequestOp.newBuilder().setRequestRange(range);
+    }
+
+    static RequestOp.Builder put(ByteString key, String value) {
+        var put = PutRequest.newBuilder().setKey(key).setValue(KeyLayout.bytes(value));
+        return RequestOp.newBuilder().setRequestPut(put);
+    }
+
     static TxnRequest of(RequestOp.Builder only) {
         return TxnRequest.newBuilder().addSuccess(only).build();
+    }
+
+    /// The response of any RPC for keys, as that of a transaction.
+    static TxnResponse ofResponse(Object response) {
+        var only = ResponseOp.newBuilder();
+        return switch (response) {
+            case RangeResponse range -> of(range.getHeader(), only.setResponseRange(range));
+            case PutResponse put -> of(put.getHeader(), only.setResponsePut(put));
+            case DeleteRangeResponse deleted ->
+                    of(deleted.getHeader(), only.setResponseDeleteRange(deleted));
+            default -> (TxnResponse) response;
+        };
     }
 
     static TxnResponse of(ResponseHeader header, ResponseOp.Builder only) {
@@ -25,13 +50,10 @@ final class Transactions {
                 .build();
     }
 
-    /// The request of a transaction that is one range and nothing else.
-    static Optional<RangeRequest> onlyRange(TxnRequest request) {
-        return request.getCompareCount() == 0
-                        && request.getSuccessCount() == 1
-                        && request.getSuccess(0).hasRequestRange()
-                ? Optional.of(request.getSuccess(0).getRequestRange())
-                : Optional.empty();
+    /// The request of a transaction that has nothing else; an empty request for any other.
+    static RequestOp only(TxnRequest txn) {
+        boolean single = txn.getCompareCount() == 0 && txn.getSuccessCount() == 1;
+        return single ? txn.getSuccess(0) : RequestOp.getDefaultInstance();
     }
 
     /// The requests of all branches, also of nested transactions.

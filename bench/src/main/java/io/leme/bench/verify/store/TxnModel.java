@@ -1,5 +1,7 @@
 package io.leme.bench.verify.store;
 
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.RecordedHistory;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
@@ -21,7 +23,7 @@ import java.util.Optional;
 /// A model of the response and the changes of a transaction in etcd's API, for the requests that
 /// the clients of a round send. It shares no code with the store.
 final class TxnModel {
-    private final RecordedKeySpace keys;
+    private final RecordedHistory history;
     private final long revision;
     private final List<Event> events = new ArrayList<>();
 
@@ -29,14 +31,14 @@ final class TxnModel {
     /// @param events of the next revision; none if the transaction changes nothing
     record Effect(TxnResponse response, List<Event> events) {}
 
-    private TxnModel(RecordedKeySpace keys, long revision) {
-        this.keys = keys;
+    private TxnModel(RecordedHistory history, long revision) {
+        this.history = history;
         this.revision = revision;
     }
 
     /// Runs the transaction on the keys of a revision.
-    static Effect run(TxnRequest request, RecordedKeySpace keys, long revision) {
-        var model = new TxnModel(keys, revision);
+    static Effect run(TxnRequest request, RecordedHistory history, long revision) {
+        var model = new TxnModel(history, revision);
         return new Effect(model.txn(request), model.events);
     }
 
@@ -59,7 +61,7 @@ final class TxnModel {
 
     /// Also a nested comparison sees the keys as they were before the transaction.
     private boolean holds(Compare compare) {
-        Optional<KeyValue> found = keys.at(revision, compare.getKey());
+        Optional<KeyValue> found = history.at(revision, compare.getKey());
         if (found.isEmpty() && compare.getTarget() == Compare.CompareTarget.VALUE) {
             return false;
         }
@@ -86,7 +88,7 @@ final class TxnModel {
     private RangeResponse range(RangeRequest request) {
         var span = new KeySpan(request.getKey(), request.getRangeEnd());
         List<KeyValue> found =
-                request.getRevision() > 0 ? keys.at(request.getRevision(), span) : current(span);
+                request.getRevision() > 0 ? history.at(request.getRevision(), span) : current(span);
         var response = RangeResponse.newBuilder().setCount(found.size());
         if (!request.getCountOnly()) {
             long limit = request.getLimit() > 0 ? request.getLimit() : found.size();
@@ -130,7 +132,7 @@ final class TxnModel {
 
     /// With the changes of this transaction so far.
     private List<KeyValue> current(KeySpan span) {
-        var found = new ArrayList<>(keys.at(revision, span));
+        var found = new ArrayList<>(history.at(revision, span));
         for (Event event : events) {
             found.removeIf(kv -> kv.getKey().equals(event.getKv().getKey()));
             if (event.getType() == Event.EventType.PUT && span.contains(event.getKv().getKey())) {

@@ -1,18 +1,14 @@
 package io.leme.bench.verify.store;
 
 import io.grpc.StatusException;
-import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.MemberWatchStream;
+import io.leme.bench.verify.recording.Recording;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.wire.rpc.WatchCreateRequest;
-import io.leme.wire.rpc.WatchProgressRequest;
-import io.leme.wire.rpc.WatchRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 
 /// Opens streams with a few random watches each, asks for their progress, and records all
 /// responses.
@@ -27,71 +23,28 @@ record WatchClient(
     private static final int MAX_REVISIONS_AHEAD = 50;
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(150);
 
-    /// The id in a response to a request for progress, which is meant for all watches.
-    private static final long ALL_WATCHES = -1;
-
     void watchOnOneStream() throws InterruptedException {
-        GrpcEndpoint member = caller.anyMember();
-        List<WatchCreateRequest> requests =
-                LongStream.rangeClosed(1, random.nextInt(MAX_WATCHES) + 1)
-                        .mapToObj(this::request)
-                        .toList();
-        var deliveries = new HashMap<Long, List<WatchRecord.Delivery>>();
-        try (var stream = new MemberWatchStream(member)) {
-            for (WatchCreateRequest request : requests) {
-                stream.send(WatchRequest.newBuilder().setCreateRequest(request));
+        try (var stream = new MemberWatchStream(caller.anyMember(), recording::add)) {
+            for (int id = 1 + random.nextInt(MAX_WATCHES); id > 0; id--) {
+                stream.create(request(id));
             }
-            receive(stream, deliveries);
+            var end = new WaitLimit(Duration.ofMillis(random.nextInt(MAX_STREAM_MILLIS)));
+            while (!end.isOver() && !stopped.getAsBoolean()) {
+                stream.requestProgress();
+                for (var next = new WaitLimit(PROGRESS_INTERVAL); !next.isOver(); ) {
+                    var _ = stream.receive(PROGRESS_INTERVAL);
+                }
+            }
         } catch (StatusException ended) {
             caller.pause(PROGRESS_INTERVAL);
-        }
-        deliveries.forEach((id, received) ->
-                recording.add(
-                        new WatchRecord(member.name(), requests.get(id.intValue() - 1), received)));
-    }
-
-    private void receive(MemberWatchStream stream, Map<Long, List<WatchRecord.Delivery>> deliveries)
-            throws StatusException, InterruptedException {
-        long end =
-                System.nanoTime() + Duration.ofMillis(random.nextInt(MAX_STREAM_MILLIS)).toNanos();
-        long nextProgress = System.nanoTime();
-        var open = new HashMap<Long, List<WatchRecord.Delivery>>();
-        while (System.nanoTime() - end < 0 && !stopped.getAsBoolean()) {
-            if (System.nanoTime() - nextProgress >= 0) {
-                stream.send(
-                        WatchRequest.newBuilder()
-                                .setProgressRequest(WatchProgressRequest.getDefaultInstance()));
-                nextProgress = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
-            }
-            stream.receive(PROGRESS_INTERVAL)
-                    .ifPresent(response -> {
-                        long id = response.getWatchId();
-                        if (response.getCreated() && id != ALL_WATCHES) {
-                            open.put(id, deliveries.computeIfAbsent(id, _ -> new ArrayList<>()));
-                        }
-                        var delivery = new WatchRecord.Delivery(System.nanoTime(), response);
-                        open.forEach((each, received) -> {
-                            if (id == each || (id == ALL_WATCHES && !response.getCreated())) {
-                                received.add(delivery);
-                            }
-                        });
-                        if (response.getCanceled()) {
-                            open.remove(id);
-                        }
-                    });
         }
     }
 
     /// Starts now, in the past, which may be compacted, or in the future.
     private WatchCreateRequest request(long id) {
         KeySpan span = random.nextInt(5) == 0 ? KeySpan.ALL : RandomKvRequests.anySpan(random);
-        var request =
-                WatchCreateRequest.newBuilder()
-                        .setWatchId(id)
-                        .setKey(span.key())
-                        .setRangeEnd(span.end())
-                        .setPrevKv(random.nextBoolean())
-                        .setProgressNotify(random.nextBoolean());
+        var request = span.watch().setWatchId(id).setPrevKv(random.nextBoolean());
+        request.setProgressNotify(random.nextBoolean());
         if (random.nextInt(3) == 0) {
             request.addFiltersValue(random.nextInt(2));
         }

@@ -1,5 +1,5 @@
 /// The campaign on a store. Each client sends one request at a time, never retries, and records the
-/// responses in a [History]. The checks are pure functions of that history.
+/// responses in a history. The checks are pure functions of that history.
 ///
 /// A general linearizability checker, such as Porcupine or Knossos, searches for an order of the
 /// operations, which can take exponential time. Here each response has a revision, and a watch has

@@ -3,8 +3,9 @@ package io.leme.bench.verify.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
-import io.leme.bench.verify.InjectedAnomaly;
+import io.leme.bench.verify.RoundPlan;
 import io.leme.bench.verify.RoundReport;
+import io.leme.bench.verify.RoundReport.InjectedAnomaly;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.GatewayFaultKind;
 import java.nio.file.Path;
@@ -32,11 +33,10 @@ class GatewayRoundTest {
                         Set.of(
                                 GatewayFaultKind.PAUSE,
                                 GatewayFaultKind.CUT,
-                                GatewayFaultKind.CONNECTION_RESET),
-                        100,
-                        Duration.ofMinutes(3));
+                                GatewayFaultKind.CONNECTION_RESET));
+        var plan = new RoundPlan(1, Duration.ofSeconds(5), 100, Duration.ofMinutes(3), directory);
 
-        RoundReport report = round.run(1, Duration.ofSeconds(5), directory).getFirst();
+        RoundReport report = round.run(plan, _ -> {}).getFirst();
 
         assertThat(report.passed()).as(report.summary()).isTrue();
         assertThat(report.cluster()).containsPattern(" [1-9][0-9]* recreations; 1 restore;");

@@ -6,8 +6,11 @@ import static io.leme.bench.verify.store.HistoryScript.put;
 import static io.leme.bench.verify.store.HistoryScript.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.verify.GuaranteeViolation;
-import io.leme.bench.verify.InjectedAnomaly;
+import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundReport.GuaranteeViolation;
+import io.leme.bench.verify.recording.Anomaly;
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.store.LeaseFact.Kind;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeResponse;
@@ -27,22 +30,22 @@ class HistoryChecksTest {
     @Test
     void onlyASerializableReadMayBeStale() {
         script.call(put("data/a", "1", 0));
-        script.readAt(1, range(KeyLayout.everything().setSerializable(true)));
+        script.readAt(1, range(KeySpan.ALL.range().setSerializable(true)));
         assertCorrect();
 
-        script.readAt(1, range(KeyLayout.everything()));
+        script.readAt(1, range(KeySpan.ALL.range()));
         assertBroken("linearizability", "revision 2 was seen");
     }
 
     @Test
     void aReadShowsTheKeysOfItsRevision() {
-        TxnResponse empty = script.apply(range(KeyLayout.everything()));
+        TxnResponse empty = script.apply(range(KeySpan.ALL.range()));
         script.call(put("data/a", "1", 0));
-        script.call(range(KeyLayout.everything()));
+        script.call(range(KeySpan.ALL.range()));
         assertCorrect();
 
         script.answer(
-                range(KeyLayout.everything().setSerializable(true)),
+                range(KeySpan.ALL.range().setSerializable(true)),
                 empty.toBuilder().setHeader(HistoryScript.header(2)).build());
         assertBroken("linearizability", "expected");
     }
@@ -76,10 +79,10 @@ class HistoryChecksTest {
     void onlyWhatWasCompactedIsRefusedAsCompacted() {
         script.call(put("data/a", "1", 0));
         script.compact(2);
-        script.fail(range(KeyLayout.everything().setRevision(1)), "revision has been compacted");
+        script.fail(range(KeySpan.ALL.range().setRevision(1)), "revision has been compacted");
         assertCorrect();
 
-        script.fail(range(KeyLayout.everything().setRevision(2)), "revision has been compacted");
+        script.fail(range(KeySpan.ALL.range().setRevision(2)), "revision has been compacted");
         assertBroken("linearizability", "this revision exists");
     }
 
@@ -105,8 +108,8 @@ class HistoryChecksTest {
         script.watch(
                 both.toBuilder().removeEvents(1).build(), both.toBuilder().removeEvents(0).build());
         assertThat(HistoryChecks.violations(script.history()))
-                .extracting(GuaranteeViolation::check)
-                .containsExactly("watches", "watches");
+                .extracting(GuaranteeViolation::guarantee)
+                .containsExactly(Guarantee.WATCHES, Guarantee.WATCHES);
     }
 
     @Test
@@ -134,6 +137,37 @@ class HistoryChecksTest {
 
         script.apply(delete(LEASED));
         assertBroken("leases", "before its TTL expired");
+    }
+
+    @Test
+    void onlyAReleasedLeaseIsGoneEarly() {
+        script.lease(7, 100);
+        script.leaseFact(7, Kind.RELEASED, 0);
+        script.leaseFact(7, Kind.GONE, 0);
+        assertCorrect();
+
+        script.lease(8, 100);
+        script.leaseFact(8, Kind.GONE, 0);
+        script.leaseFact(8, Kind.RELEASED, 0);
+        assertBroken("leases", "lease 8 was reported gone");
+    }
+
+    @Test
+    void aRevokedLeaseGetsNoKey() {
+        script.leaseFact(7, Kind.REVOKED, 1);
+        assertCorrect();
+
+        script.call(put("leased/a", "1", 7));
+        assertBroken("leases", "had ended before");
+    }
+
+    @Test
+    void aRevokedLeaseKeepsNoKey() {
+        script.call(put("leased/a", "1", 7));
+        assertCorrect();
+
+        script.leaseFact(7, Kind.REVOKED, 2);
+        assertBroken("leases", "kept keys after its revocation");
     }
 
     @Test
@@ -174,7 +208,7 @@ class HistoryChecksTest {
         script.gap();
         script.call(put("data/a", "1", 0));
         script.gap();
-        script.call(range(KeyLayout.everything()));
+        script.call(range(KeySpan.ALL.range()));
         script.watch(progress(2), script.events(3), progress(4));
         assertCorrect();
 
@@ -188,7 +222,7 @@ class HistoryChecksTest {
         script.call(put("data/a", "1", 0));
         RangeResponse atTwo =
                 script
-                        .apply(range(KeyLayout.everything()))
+                        .apply(range(KeySpan.ALL.range()))
                         .getResponses(0)
                         .getResponseRange()
                         .toBuilder()
@@ -209,7 +243,7 @@ class HistoryChecksTest {
         script.lease(7, 1);
         script.call(put("leased/a", "1", 7));
         script.apply(delete(LEASED));
-        script.call(range(KeyLayout.everything()));
+        script.call(range(KeySpan.ALL.range()));
         script.watch(script.events(2), script.events(3));
         script.gap();
         script.lease(8, 0);
@@ -220,9 +254,12 @@ class HistoryChecksTest {
         script.call(guardedBy("lock/9"));
         assertCorrect();
 
-        assertThat(StoreAnomaly.injectAll(script.history(), new SplittableRandom(1)))
-                .hasSameSizeAs(StoreAnomaly.values())
-                .allMatch(InjectedAnomaly::detected);
+        var random = new SplittableRandom(1);
+        for (Anomaly anomaly : StoreAnomalies.ALL) {
+            assertThat(anomaly.isDetected(script.history(), HistoryChecks::violations, random))
+                    .as(anomaly.name())
+                    .contains(true);
+        }
     }
 
     private static TxnRequest guardedBy(String lockKey) {
@@ -241,7 +278,7 @@ class HistoryChecksTest {
     private void assertBroken(String check, String text) {
         assertThat(HistoryChecks.violations(script.history()))
                 .singleElement()
-                .satisfies(violation -> assertThat(violation.check()).isEqualTo(check))
+                .satisfies(violation -> assertThat(violation.guarantee()).hasToString(check))
                 .satisfies(violation -> assertThat(violation.text()).contains(text));
     }
 }

@@ -1,7 +1,13 @@
 package io.leme.bench.verify.store;
 
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.MemberWatchStream.Delivery;
+import io.leme.bench.verify.recording.MemberWatchStream.WatchRecord;
+import io.leme.bench.verify.recording.RecordedHistory;
+import io.leme.bench.verify.recording.RecordedHistory.Commit;
+import io.leme.bench.verify.recording.RecordedHistory.Compaction;
+import io.leme.bench.verify.store.LeaseFact.Kind;
 import io.leme.testbed.cluster.CallOutcome;
-import io.leme.wire.rpc.CompactionResponse;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
@@ -14,17 +20,12 @@ import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Writes a history by hand. Each step takes place after the one before it has ended, and the store
 /// begins empty at revision 1.
 final class HistoryScript {
-    private final List<Commit> commits = new ArrayList<>();
-    private final List<Call<TxnRequest, TxnResponse>> calls = new ArrayList<>();
-    private final List<Call<Long, CompactionResponse>> compactions = new ArrayList<>();
-    private final List<WatchRecord> watches = new ArrayList<>();
-    private final List<LeaseLife> leases = new ArrayList<>();
+    private final List<Record> observations = new ArrayList<>();
     private long now;
 
     static TxnRequest put(String key, String value, long lease) {
@@ -48,20 +49,20 @@ final class HistoryScript {
     TxnResponse apply(TxnRequest request) {
         TxnModel.Effect effect = effect(request, revision());
         if (!effect.events().isEmpty()) {
-            commits.add(new Commit(revision() + 1, effect.events(), ++now));
+            observations.add(new Commit(revision() + 1, effect.events(), ++now));
         }
         return effect.response().toBuilder().setHeader(header(revision())).build();
     }
 
     /// An object or another namespace takes a revision.
     void gap() {
-        commits.add(new Commit(revision() + 1, List.of(), ++now));
+        observations.add(new Commit(revision() + 1, List.of(), ++now));
     }
 
     void call(TxnRequest request) {
         long invoked = ++now;
         var answer = new CallOutcome.Answered<>(apply(request));
-        calls.add(new Call<>("m1", invoked, ++now, request, answer));
+        observations.add(new KvCall("m1", invoked, ++now, request, answer));
     }
 
     /// A read that is answered from an earlier revision.
@@ -71,16 +72,16 @@ final class HistoryScript {
     }
 
     void answer(TxnRequest request, TxnResponse response) {
-        calls.add(new Call<>("m1", ++now, ++now, request, new CallOutcome.Answered<>(response)));
+        observations.add(
+                new KvCall("m1", ++now, ++now, request, new CallOutcome.Answered<>(response)));
     }
 
     void fail(TxnRequest request, String error) {
-        calls.add(new Call<>("m1", ++now, ++now, request, new CallOutcome.Failed<>(error)));
+        observations.add(new KvCall("m1", ++now, ++now, request, new CallOutcome.Failed<>(error)));
     }
 
     void compact(long revision) {
-        compactions.add(
-                new Call<>("m1", ++now, ++now, revision, new CallOutcome.Failed<>("timed out")));
+        observations.add(new Compaction(revision, ++now, false));
     }
 
     /// A watch of all keys from revision 2.
@@ -89,13 +90,13 @@ final class HistoryScript {
                 WatchCreateRequest.newBuilder()
                         .setKey(KeySpan.ALL.key())
                         .setRangeEnd(KeySpan.ALL.end());
-        List<WatchRecord.Delivery> deliveries =
+        List<Delivery> deliveries =
                 Stream.concat(
                                 Stream.of(WatchResponse.newBuilder().setCreated(true).build()),
                                 Stream.of(responses))
-                        .map(response -> new WatchRecord.Delivery(++now, response))
+                        .map(response -> new Delivery(++now, response))
                         .toList();
-        watches.add(new WatchRecord("m1", request.setStartRevision(2).build(), deliveries));
+        observations.add(new WatchRecord("m1", request.setStartRevision(2).build(), deliveries));
     }
 
     WatchResponse events(long revision) {
@@ -108,26 +109,25 @@ final class HistoryScript {
 
     /// @param steps for which the lease is promised from now
     void lease(long id, long steps) {
-        leases.add(
-                new LeaseLife(
-                        id,
-                        now + steps,
-                        OptionalLong.empty(),
-                        OptionalLong.empty(),
-                        OptionalLong.empty()));
+        observations.add(new LeaseFact(id, Kind.PROMISED, now + steps));
     }
 
-    History history() {
+    /// @param revision of a revocation
+    void leaseFact(long id, Kind kind, long revision) {
+        observations.add(new LeaseFact(id, kind, ++now, revision));
+    }
+
+    RecordedHistory history() {
         RangeResponse empty = RangeResponse.newBuilder().setHeader(header(1)).build();
-        return new History(empty, commits, calls, compactions, watches, leases);
+        return new RecordedHistory(empty, observations);
     }
 
     private TxnModel.Effect effect(TxnRequest request, long revision) {
-        return TxnModel.run(request, new RecordedKeySpace(history()), revision);
+        return TxnModel.run(request, history(), revision);
     }
 
     private long revision() {
-        return 1L + commits.size();
+        return history().lastRevision();
     }
 
     static ResponseHeader header(long revision) {

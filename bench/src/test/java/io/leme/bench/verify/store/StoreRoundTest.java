@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.RoundPlan;
 import io.leme.fixtures.Programs;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
@@ -76,13 +77,13 @@ class StoreRoundTest {
     private CampaignReport run(int members, Set<FaultKind> kinds)
             throws IOException, InterruptedException {
         Duration least = Duration.ofSeconds(8);
-        var plan =
-                new FaultCampaign.CampaignPlan(
-                        1, least, least, directory, directory.resolve("output"));
-        var round = new StoreRound(leme, List.of(members), kinds, RATE, BOUND, true);
+        var plan = new RoundPlan(1, least, RATE, BOUND, directory);
+        var round = new StoreRound(leme, List.of(members), kinds, true);
         var progress = new ArrayList<String>();
 
-        CampaignReport report = new FaultCampaign(round, plan, progress::add).run("a test");
+        CampaignReport report =
+                new FaultCampaign(round, plan, directory.resolve("output"), progress::add)
+                        .run(least, "a test");
 
         assertThat(report.passed()).as(() -> String.join("\n", progress)).isTrue();
         assertThat(report.faultCounts()).hasSameSizeAs(kinds);

@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.RoundPlan;
+import io.leme.bench.verify.recording.Recording;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
@@ -16,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -42,22 +45,18 @@ class SwitchRoundTest {
 
     @Test
     void twoClustersSwitchBackAndForthUnderFaults() throws Exception {
-        var round = new SwitchRound(settings(Set.of(FaultKind.PARTITION)), 2, _ -> {});
+        var round = settings(Set.of(FaultKind.PARTITION));
         Duration unlimited = Duration.ofHours(1);
-        var plan =
-                new FaultCampaign.CampaignPlan(
-                        SEED,
-                        unlimited.multipliedBy(2),
-                        unlimited,
-                        directory,
-                        directory.resolve("output"));
+        var plan = new RoundPlan(SEED, unlimited, RATE, BOUND, directory);
         var progress = new ArrayList<String>();
 
-        CampaignReport report = new FaultCampaign(round, plan, progress::add).run("a test");
+        CampaignReport report =
+                new FaultCampaign(round, plan, directory.resolve("output"), progress::add)
+                        .run(unlimited.multipliedBy(2), "a test");
 
         assertThat(report.passed()).as(() -> String.join("\n", progress)).isTrue();
         assertThat(report.faultCounts()).containsOnlyKeys("link-partition");
-        assertThat(round.totals().orElseThrow())
+        assertThat(round.total().toString())
                 .startsWith("2 switches")
                 .contains("killed at: comparison 1");
     }
@@ -65,20 +64,16 @@ class SwitchRoundTest {
     @Test
     void aDisarmedFenceIsAViolation() throws Exception {
         var single = ClusterSettings.plain(leme, 1, Network.FAULTY);
-        try (var pair = ClusterPair.start(single, single, directory)) {
-            var recording = new Recording(StoreRound.readAll(pair.source().cluster(), BOUND));
-            var script =
-                    new SwitchScript(
-                            settings(Set.of()),
-                            pair,
-                            recording,
-                            new SwitchCounts(),
-                            directory,
-                            new SplittableRandom(1));
-            try (var _ = Traffic.onStore(pair::serving, recording, RATE, new SplittableRandom(1))) {
-                script.run();
-            }
-            assertThat(recording.report(1, "", List::of).violations()).isEmpty();
+        var plan = new RoundPlan(1, Duration.ZERO, RATE, BOUND, directory);
+        try (var closer = new Closer()) {
+            var pair = new ClusterPair(single, single, directory, closer);
+            RoundContext round = closer.add(new RoundContext(plan, pair::members));
+            var recording = Recording.ofStore(round, pair::serving);
+            var traffic = KeyTraffic.onStore(recording);
+            var script = new SwitchScript(settings(Set.of()), pair, traffic, new SwitchCounts());
+            script.run();
+            traffic.stop();
+            assertThat(round.report("").violations()).isEmpty();
 
             var source = pair.source().members().getFirst();
             Polling.until(
@@ -86,22 +81,16 @@ class SwitchRoundTest {
                     () -> {
                         source.disarm(AlarmType.CORRUPT);
                         script.checkFence();
-                        return recording.hasViolations();
+                        return round.hasViolations();
                     });
 
-            assertThat(recording.report(1, "", List::of).summary())
-                    .contains("both clusters take writes");
+            assertThat(round.report("").summary()).contains("both clusters take writes");
         }
     }
 
-    private SwitchRound.Settings settings(Set<FaultKind> kinds) {
-        return new SwitchRound.Settings(
-                leme,
-                leme,
-                ServerProgram.lemePromoteCommand(options),
-                List.of(1),
-                kinds,
-                RATE,
-                BOUND);
+    private SwitchRound settings(Set<FaultKind> kinds) {
+        var standby = new StoreRound(leme, List.of(1), kinds, false);
+        return new SwitchRound(
+                standby, leme, ServerProgram.lemePromoteCommand(options), 2, new SwitchCounts());
     }
 }

@@ -1,31 +1,41 @@
-package io.leme.bench.verify.fault;
+package io.leme.bench.verify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.bench.verify.FaultSpan;
-import io.leme.bench.verify.GuaranteeViolation;
-import io.leme.bench.verify.RoundRecorder;
-import io.leme.bench.verify.RoundReport;
+import io.leme.bench.verify.FaultSchedule.SystemUnderFaults;
+import io.leme.bench.verify.RoundReport.FaultSpan;
+import io.leme.bench.verify.RoundReport.GuaranteeViolation;
+import io.leme.testbed.cluster.LocalServer;
 import io.leme.testbed.fault.Fault;
 import io.leme.testbed.fault.FaultType;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FaultScheduleTest {
     private static final Duration BOUND = Duration.ofMillis(100);
 
+    @TempDir static Path directory;
+
     private final ScriptedSystem system = new ScriptedSystem();
 
     private static final class ScriptedSystem implements SystemUnderFaults {
+        private final LocalServer exited =
+                new LocalServer(directory.resolve("m1")) {
+                    @Override
+                    protected List<String> command() {
+                        return List.of("true");
+                    }
+                };
         private int faults;
         private boolean hadFault;
         private Optional<String> stuckAfterFault = Optional.empty();
         private boolean servesUnderFaults = true;
         private boolean dueUnderFaults = true;
-        private Optional<String> exitUnderFaults = Optional.empty();
+        private boolean exitsUnderFaults;
 
         @Override
         public boolean isDue() {
@@ -42,9 +52,9 @@ class FaultScheduleTest {
             return stuckAfterFault.filter(_ -> hadFault && faults == 0);
         }
 
-        @Override
-        public Optional<String> unexpectedExit() {
-            return exitUnderFaults.filter(_ -> faults > 0);
+        /// A server that has exited, as soon as there is a fault.
+        List<LocalServer> servers() {
+            return exitsUnderFaults && faults > 0 ? List.of(exited) : List.of();
         }
     }
 
@@ -53,8 +63,8 @@ class FaultScheduleTest {
         system.servesUnderFaults = false;
 
         assertThat(run(Duration.ofMinutes(1), false).violations())
-                .extracting(GuaranteeViolation::check)
-                .containsExactly("liveness");
+                .extracting(GuaranteeViolation::guarantee)
+                .containsExactly(Guarantee.LIVENESS);
         assertThat(system.faults).isZero();
     }
 
@@ -83,11 +93,15 @@ class FaultScheduleTest {
 
     @Test
     void anUnexpectedExitEndsTheSchedule() throws Exception {
-        system.exitUnderFaults = Optional.of("m1 has exited");
+        system.exitsUnderFaults = true;
+        system.exited.start();
+        system.exited.process().awaitExit(Duration.ofMinutes(1));
 
         assertThat(run(Duration.ofMinutes(1), false).violations())
                 .extracting(GuaranteeViolation::text)
-                .containsExactly("m1 has exited");
+                .singleElement()
+                .asString()
+                .startsWith("m1 has exited");
     }
 
     private RoundReport run(Duration duration, boolean everyKind) throws Exception {
@@ -98,9 +112,9 @@ class FaultScheduleTest {
                     return Optional.of(Fault.of("m1", () -> system.faults--));
                 };
         List<FaultType> types = List.of(new FaultType("a", counted), new FaultType("b", counted));
-        var recorder = new RoundRecorder();
-        var schedule = new FaultSchedule(types, system, BOUND, new SplittableRandom(1), recorder);
-        assertThat(schedule.run(duration, everyKind)).isNotEqualTo(recorder.hasViolations());
-        return recorder.report(1, "scripted", List::of);
+        var round =
+                new RoundContext(new RoundPlan(1, duration, 1, BOUND, directory), system::servers);
+        new FaultSchedule(types, system, round).run(duration, everyKind);
+        return round.report("scripted");
     }
 }
