@@ -5,7 +5,6 @@ import static io.leme.testbed.http.HttpProtocol.HTTP_2;
 import io.leme.bench.compare.ClusterUnderTest;
 import io.leme.testbed.body.BenchNamespace;
 import io.leme.testbed.body.DeploymentPods;
-import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerPorts;
@@ -96,9 +95,7 @@ final class SerialRun {
             var namespace = BenchNamespace.create(client);
             var pods = DeploymentPods.prepare(namespace, round / VERSIONS_PER_KEY, POD_BYTES);
             pods.startAll(client);
-            Load load =
-                    client.load(i ->
-                            pods.patchStatus(i % pods.count(), ReplicaSetPods.conditionPatch(i)));
+            Load load = pods.probes(client);
             var keys = new KeyGenerator("/registry/pods/", 1, 0);
             return saturate(POD_BYTES + " B, gateway", load, round, keys, gateway.processIds());
         }

@@ -23,9 +23,8 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
         List<String> kubeconfigs = line.all("--kubeconfig");
         List<String> commands = line.all("--start-with");
         List<String> idLists = line.all("--server-pid");
-        if (!commands.isEmpty() && !idLists.isEmpty()) {
-            throw new IllegalArgumentException("--start-with and --server-pid exclude each other");
-        }
+        line.exclude("--start-with", "--server-pid");
+        line.need("--kubeconfig", "--server-pid", "--start-with");
         if (kubeconfigs.size() == 1 && !idLists.isEmpty()) {
             idLists = List.of(String.join(",", idLists));
         }
@@ -63,12 +62,8 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
     }
 
     private void requireOneForEachServer(String flag, List<String> values) {
-        int servers = line.all("--kubeconfig").size();
-        if (!values.isEmpty() && values.size() != servers) {
-            throw new IllegalArgumentException(
-                    flag
-                            + (servers == 0 ? " needs" : " is needed once for each")
-                            + " --kubeconfig");
+        if (!values.isEmpty() && values.size() != line.all("--kubeconfig").size()) {
+            line.problem(flag + " is needed once for each --kubeconfig");
         }
     }
 

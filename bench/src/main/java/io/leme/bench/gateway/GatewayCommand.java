@@ -15,8 +15,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
-import java.util.function.Function;
 
 /// Runs `leme bench gateway`: the load of a Kubernetes cluster on one or more API servers.
 public record GatewayCommand(CommandLine line) implements BenchCommand {
@@ -29,31 +27,37 @@ public record GatewayCommand(CommandLine line) implements BenchCommand {
         checkFlags();
         var options = new ApiServerOptions(line);
         List<ServerSource> servers = options.servers();
-        List<GatewayScenario> scenarios = GatewayScenario.parseAll(line.list("--scenarios"));
+        var scenarios = scenarios(GatewayScenario.class, GatewayScenario::isInAll);
         var shape = LoadSession.Shape.of(line);
-        String machine =
-                "%s; %s; %d connections with HTTP/%s, %d in flight on each"
-                        .formatted(
-                                machine(),
-                                options.describe(servers),
-                                shape.connections(),
-                                line.text("--http"),
-                                shape.streams());
-        var files = new ResultFiles();
+        String client =
+                "; %d connections with HTTP/%s, %d in flight on each"
+                        .formatted(shape.connections(), line.text("--http"), shape.streams());
+        String machine = machine() + "; " + options.describe(servers) + client;
+        var text = new StringBuilder();
+        var json = new StringBuilder();
+        int status = 0;
         for (Group group : scenarios.stream().map(GatewayScenario::group).distinct().toList()) {
-            if (group == Group.COLD) {
-                for (ServerSource server : servers) {
-                    files.add(
-                            newRun().cold(server, COLD_STEP).results(machine), TextTable::ofSteps);
+            boolean cold = group == Group.COLD;
+            // The steps of each cold server are a table of their own.
+            for (int table = 0; table < (cold ? servers.size() : 1); table++) {
+                var run = new GatewayRun(line, new ResultCollector(System.err::println));
+                if (cold) {
+                    run.cold(servers.get(table), COLD_STEP);
+                } else {
+                    run.measure(
+                            scenarios.stream().filter(one -> one.group() == group).toList(),
+                            servers);
                 }
-            } else {
-                var chosen = scenarios.stream().filter(each -> each.group() == group).toList();
-                files.add(
-                        newRun().measure(chosen, servers).results(machine + sizes(group)),
-                        TextTable::of);
+                Results results = run.results().results(machine + sizes(group));
+                String tables = cold ? TextTable.ofSteps(results) : TextTable.of(results);
+                String added = results.machine() + System.lineSeparator() + tables;
+                write("results.txt", text.append(added));
+                write("results.jsonl", json.append(JsonLines.of(results)));
+                System.out.print(added);
+                status = results.problems().isEmpty() ? status : 1;
             }
         }
-        return files.complete ? 0 : 1;
+        return status;
     }
 
     /// Runs `leme bench train-gateway`.
@@ -65,70 +69,28 @@ public record GatewayCommand(CommandLine line) implements BenchCommand {
         return 0;
     }
 
-    private GatewayRun newRun() {
-        return new GatewayRun(line, new ResultCollector(System.err::println));
-    }
-
     /// Refuses wrong values before any server starts.
     private void checkFlags() {
-        requirePositive(
-                "--rounds",
-                "--connections",
-                "--streams",
-                "--pods",
-                "--watchers",
-                "--watched-writes");
-        requirePositive("--small-pods", "--large-pods", "--custom-objects", "--duration");
+        requirePositive("--rounds", "--duration", "--connections", "--streams", "--watched-writes");
+        requirePositive("--pods", "--watchers", "--small-pods", "--large-pods", "--custom-objects");
         requireNotNegative("--patch-watchers", "--warm-up", "--ramp", "--idle");
         line.number("--pod-bytes", ReplicaSetPods.MIN_BYTES, MAX_POD_BYTES);
     }
 
     private String sizes(Group group) {
-        int rounds = line.number("--rounds");
-        String times =
-                String.format(Locale.ROOT, "; %d rounds of %.1f s", rounds, seconds("--duration"));
-        return switch (group) {
-            case COLD -> "";
-            case FIRST_CREATES ->
-                    String.format(
-                            Locale.ROOT,
-                            "; %,d small pods, or %,d of %,d bytes, after %.0f idle s; %d rounds",
-                            line.number("--small-pods"),
-                            line.number("--large-pods"),
-                            line.number("--pod-bytes"),
-                            seconds("--idle"),
-                            rounds);
-            case SMALL_OBJECTS ->
-                    String.format(
-                            Locale.ROOT,
-                            "; %,d pods; %,d watchers of %,.0f writes/s%s",
-                            line.number("--pods"),
-                            line.number("--watchers"),
-                            line.decimal("--watched-writes"),
-                            times);
-            case LARGE_OBJECTS ->
-                    String.format(
-                            Locale.ROOT,
-                            "; %,d pods of %,d bytes with %d watchers%s",
-                            line.number("--large-pods"),
-                            line.number("--pod-bytes"),
-                            line.number("--patch-watchers"),
-                            times);
-        };
-    }
-
-    /// Prints results as they are added, and saves all of them so far.
-    private final class ResultFiles {
-        private final StringBuilder text = new StringBuilder();
-        private final StringBuilder json = new StringBuilder();
-        private boolean complete = true;
-
-        void add(Results results, Function<Results, String> table) {
-            String added = results.machine() + System.lineSeparator() + table.apply(results);
-            complete &= results.problems().isEmpty();
-            write("results.txt", text.append(added));
-            write("results.jsonl", json.append(JsonLines.of(results)));
-            System.out.print(added);
-        }
+        String pattern =
+                switch (group) {
+                    case COLD -> "";
+                    case FIRST_CREATES ->
+                            "; {--small-pods} small pods, or {--large-pods} of {--pod-bytes} bytes,"
+                                    + " after {--idle} idle s; {--rounds} rounds";
+                    case SMALL_OBJECTS ->
+                            "; {--pods} pods; {--watchers} watchers of {--watched-writes} writes/s;"
+                                    + " {--rounds} rounds of {--duration} s";
+                    case LARGE_OBJECTS ->
+                            "; {--large-pods} pods of {--pod-bytes} bytes with {--patch-watchers}"
+                                    + " watchers; {--rounds} rounds of {--duration} s";
+                };
+        return describe(pattern);
     }
 }

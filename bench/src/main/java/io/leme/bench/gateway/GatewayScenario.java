@@ -1,9 +1,6 @@
 package io.leme.bench.gateway;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /// The scenarios of `leme bench gateway`.
 enum GatewayScenario {
@@ -32,8 +29,6 @@ enum GatewayScenario {
     /// Applies a custom object, with one field changed.
     APPLY(Group.LARGE_OBJECTS);
 
-    private static final String ALL = "all";
-
     private final Group group;
 
     /// Scenarios that run together. Two groups don't share the servers that a run starts.
@@ -52,25 +47,14 @@ enum GatewayScenario {
         return group;
     }
 
+    /// Whether `all` includes it.
+    boolean isInAll() {
+        return group == Group.SMALL_OBJECTS;
+    }
+
     /// The name on the command line.
-    String title() {
+    @Override
+    public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    /// @param names those of the command line; `all` stands for the scenarios with small objects
-    /// @throws IllegalArgumentException if there is no such scenario
-    static List<GatewayScenario> parseAll(List<String> names) {
-        return names.stream().flatMap(GatewayScenario::parse).distinct().sorted().toList();
-    }
-
-    private static Stream<GatewayScenario> parse(String name) {
-        if (name.equals(ALL)) {
-            return Arrays.stream(values()).filter(each -> each.group == Group.SMALL_OBJECTS);
-        }
-        return Stream.of(
-                Arrays.stream(values())
-                        .filter(each -> each.title().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("no scenario " + name)));
     }
 }

@@ -3,7 +3,6 @@ package io.leme.bench.gateway;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.body.BenchNamespace;
 import io.leme.testbed.body.DeploymentPods;
-import io.leme.testbed.body.NodeBodies;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.cluster.ExternalApiServer;
 import io.leme.testbed.http.ApiCaller;
@@ -16,7 +15,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 
 /// Sends the verbs, encodings and sizes of real clients, each a fixed number of times, so that a
 /// busy machine records the same profiles as an idle one. A method gets a profile after a few
@@ -32,7 +30,6 @@ record GatewayTraining(LoadSession session, ApiCaller client, int divisor) {
     private static final int PROTOBUF_WATCHERS = 3;
     private static final int CUSTOM_OBJECTS = 50;
     private static final int LISTS = 20;
-    private static final int LEASE_BYTES = 4096;
 
     /// The number of each other kind of request.
     private static final int REQUESTS = 300;
@@ -49,15 +46,13 @@ record GatewayTraining(LoadSession session, ApiCaller client, int divisor) {
     /// @throws IllegalStateException if a request fails
     /// @throws IOException if a watcher misses an event
     static void run(ApiEndpoint endpoint, int divisor) throws IOException, InterruptedException {
-        var session =
-                LoadSession.open(
-                        ExternalApiServer.running(endpoint, List.of()),
-                        GO,
-                        new ResultCollector(_ -> {}));
-        // The session itself would delete its objects when it is closed.
-        try (var _ = session.namespace().caller();
-                var client = session.connectWithGzip(GO)) {
-            new GatewayTraining(session, client, divisor).sendAll();
+        // The session deletes nothing from a server that does not outlive the run.
+        var server =
+                new ExternalApiServer(endpoint, List.of(), Map.of(), Optional.of(new Closer()));
+        try (var closer = new Closer()) {
+            var results = new ResultCollector(_ -> {});
+            var session = new LoadSession(server, GO, GO.connections(), results, closer);
+            new GatewayTraining(session, closer.add(session.connectWithGzip()), divisor).sendAll();
         }
     }
 
@@ -78,7 +73,7 @@ record GatewayTraining(LoadSession session, ApiCaller client, int divisor) {
         patchStatuses(pods);
         require("gets", client.load(i -> OutgoingRequest.protobufGet(pods.path(i % pods.count()))));
         require("applies", session.applies(client, count(CUSTOM_OBJECTS), new Closer()));
-        renewLeases(session.namespace());
+        require("renewals of leases", session.protobufRenewals());
         sendJson();
         client.require("lists", count(LISTS), this::list);
         client.require("deletes", pods.count(), pods::delete);
@@ -90,7 +85,7 @@ record GatewayTraining(LoadSession session, ApiCaller client, int divisor) {
         try (var watchers = WatcherGroup.open(session, list, PROTOBUF_WATCHERS, _ -> {});
                 ApiCaller jsonWatcher = session.connect(1)) {
             jsonWatcher.send(0, OutgoingRequest.get(pods.collection() + "?watch=true"), 0, _ -> {});
-            LoadSession.patches(client, pods).times(count(STATUS_PATCHES)).require("patches");
+            pods.probes(client).times(count(STATUS_PATCHES)).require("patches");
             Optional<String> failure = watchers.awaitChanges(count(STATUS_PATCHES));
             if (failure.isPresent()) {
                 throw new IOException(failure.get());
@@ -98,25 +93,9 @@ record GatewayTraining(LoadSession session, ApiCaller client, int divisor) {
         }
     }
 
-    /// In protobuf, with one lease for each slot.
-    private void renewLeases(BenchNamespace namespace) throws InterruptedException {
-        Map<String, String> versions = new ConcurrentHashMap<>();
-        var renewals =
-                new ApiLoad(
-                        namespace.caller(),
-                        (slot, _) -> {
-                            String name = "lease-" + slot;
-                            return NodeBodies.writeLease(
-                                    namespace.leases(), name, "", versions.getOrDefault(name, ""));
-                        });
-        renewals.reading(
-                LEASE_BYTES, lease -> versions.put(lease.head().name(), lease.head().version()));
-        require("renewals of leases", renewals);
-    }
-
     /// As kubectl and the clients of other languages, some of which use HTTP/1.1.
     private void sendJson() throws IOException, InterruptedException {
-        require("creates in JSON", session.load(session::create));
+        require("creates in JSON", session.load("create"));
         DeploymentPods pods = session.pods();
         ApiEndpoint endpoint = session.namespace().caller().endpoint();
         try (ApiCaller old = endpoint.connect(HttpProtocol.HTTP_1_1, GO.connections(), 1)) {

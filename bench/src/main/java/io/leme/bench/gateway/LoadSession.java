@@ -1,6 +1,6 @@
 package io.leme.bench.gateway;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.leme.testbed.body.DeploymentPods.scattered;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
@@ -8,25 +8,24 @@ import io.leme.testbed.body.BenchNamespace;
 import io.leme.testbed.body.CustomKind;
 import io.leme.testbed.body.DeploymentPods;
 import io.leme.testbed.body.NodeBodies;
+import io.leme.testbed.body.ProtobufBodies;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.body.WidgetConfigurations;
 import io.leme.testbed.cluster.ApiServer;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.ResourceMeter;
-import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.http.ApiLoad;
-import io.leme.testbed.http.ApiResponse;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.ObjectHead;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Meter;
+import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Sample;
-import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.List;
@@ -35,41 +34,30 @@ import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/// Connections to an API server, a namespace, and the requests of the loads in it. All end with the
-/// session. Its small pods are numbered in the order of their creation, across all loads.
-final class LoadSession implements AutoCloseable {
+/// Connections to an API server, a namespace, and the requests of the loads in it. Its small pods
+/// are numbered in the order of their creation, across all loads.
+final class LoadSession {
     private static final int LEASES_PER_SLOT = 16;
     private static final int METADATA_BYTES = 2048;
     private static final double MEBIBYTE = 1 << 20;
 
     private final ApiServer server;
     private final BenchNamespace namespace;
-    private final HttpProtocol protocol;
+    private final Shape shape;
     private final ResultCollector results;
     private final DeploymentPods pods;
     private final AtomicLong created = new AtomicLong();
     private final AtomicLong generations = new AtomicLong();
     private final Map<String, String> leaseVersions = new ConcurrentHashMap<>();
 
-    /// The pods that existed when the latest load was made.
-    private volatile long existing;
-
     /// @param streams requests in flight on each connection
     record Shape(HttpProtocol protocol, int connections, int streams) {
         static Shape of(CommandLine line) {
-            var shape =
-                    new Shape(
-                            HttpProtocol.of(line.text("--http")),
-                            line.number("--connections"),
-                            line.number("--streams"));
-            if (shape.protocol == HttpProtocol.HTTP_1_1 && shape.streams > 1) {
+            HttpProtocol protocol = HttpProtocol.of(line.text("--http"));
+            if (protocol == HttpProtocol.HTTP_1_1 && line.number("--streams") > 1) {
                 line.problem("--streams", "needs --http 2");
             }
-            return shape;
-        }
-
-        ApiCaller connect(ApiEndpoint endpoint) throws IOException, InterruptedException {
-            return endpoint.connect(protocol, connections, streams).reconnecting();
+            return new Shape(protocol, line.number("--connections"), line.number("--streams"));
         }
     }
 
@@ -77,24 +65,19 @@ final class LoadSession implements AutoCloseable {
         Measurement run(Meter meter) throws InterruptedException;
     }
 
-    private LoadSession(
-            ApiServer server,
-            BenchNamespace namespace,
-            HttpProtocol protocol,
-            ResultCollector results) {
-        this.server = server;
-        this.namespace = namespace;
-        this.protocol = protocol;
-        this.results = results;
-        this.pods = DeploymentPods.web(namespace);
-    }
-
-    static LoadSession open(ApiServer server, Shape shape, ResultCollector results)
+    /// @param connections of the session itself
+    /// @param closer closes them, and deletes the namespace if the server outlives the run
+    LoadSession(
+            ApiServer server, Shape shape, int connections, ResultCollector results, Closer closer)
             throws IOException, InterruptedException {
-        var namespace =
-                Startup.run(closer ->
-                        BenchNamespace.create(closer.add(shape.connect(server.endpoint()))));
-        return new LoadSession(server, namespace, shape.protocol, results);
+        ApiCaller caller = server.endpoint().connect(shape.protocol, connections, shape.streams);
+        this.server = server;
+        this.shape = shape;
+        this.results = results;
+        this.namespace = BenchNamespace.create(closer.add(caller.reconnecting()));
+        this.pods = DeploymentPods.web(namespace);
+        cleanUpWith(closer, namespace.name(), namespace::delete);
+        cleanUpWith(closer, "pods", () -> deletePods(caller, pods, created.get()));
     }
 
     /// Of the server, in the results.
@@ -116,58 +99,61 @@ final class LoadSession implements AutoCloseable {
 
     /// Opens more connections, with one request in flight on each.
     ApiCaller connect(int connections) throws IOException, InterruptedException {
-        return new Shape(protocol, connections, 1).connect(namespace.caller().endpoint());
+        return server.endpoint().connect(shape.protocol, connections, 1).reconnecting();
     }
 
     /// Opens connections that ask for gzip, as client-go does. Only errors can be read from them,
     /// because those are too short to be compressed.
-    ApiCaller connectWithGzip(Shape shape) throws IOException, InterruptedException {
-        return shape.connect(namespace.caller().endpoint().with("accept-encoding", "gzip"));
+    ApiCaller connectWithGzip() throws IOException, InterruptedException {
+        ApiEndpoint endpoint = server.endpoint().with("accept-encoding", "gzip");
+        return endpoint.connect(shape.protocol, shape.connections, shape.streams).reconnecting();
     }
 
-    /// @param requests any of this class; they read and update the pods that exist now
-    ApiLoad load(ApiLoad.RequestSource requests) {
-        existing = created.get();
-        return new ApiLoad(namespace.caller(), requests).reading(METADATA_BYTES, this::noteLease);
+    /// A load of JSON, which reads and updates only the pods that exist now.
+    ///
+    /// @param kind `create`, `get`, `update`, `lease`, or `mixed` for all but `update` in turn
+    ApiLoad load(String kind) {
+        List<String> kinds =
+                kind.equals("mixed") ? List.of("create", "get", "lease") : List.of(kind);
+        long existing = created.get();
+        var load =
+                new ApiLoad(
+                        namespace.caller(),
+                        (slot, i) ->
+                                switch (kinds.get((int) (i % kinds.size()))) {
+                                    case "create" -> pods.createInJson(created.getAndIncrement());
+                                    case "get" ->
+                                            OutgoingRequest.get(pods.path(scattered(i, existing)));
+                                    case "update" ->
+                                            pods.replace(
+                                                    scattered(i, existing),
+                                                    generations.incrementAndGet());
+                                    default -> renew(slot, i, false);
+                                });
+        return load.reading(METADATA_BYTES, json -> noteLease(ObjectHead.ofJson(json.text())));
     }
 
-    OutgoingRequest create(int slot, long number) {
-        return pods.createInJson(created.getAndIncrement());
-    }
-
-    OutgoingRequest read(int slot, long number) {
-        return OutgoingRequest.get(pods.path(DeploymentPods.scattered(number, existing)));
-    }
-
-    OutgoingRequest update(int slot, long number) {
-        return pods.replace(
-                DeploymentPods.scattered(number, existing), generations.incrementAndGet());
+    /// Like the load `lease`, in protobuf and with one lease for each slot.
+    ApiLoad protobufRenewals() {
+        var load = new ApiLoad(namespace.caller(), (slot, _) -> renew(slot, 0, true));
+        return load.reading(METADATA_BYTES, response -> noteLease(response.head()));
     }
 
     /// Renews a lease as a kubelet does, with the resource version of the last response. Each lease
     /// belongs to one slot, so that its renewals don't overlap.
-    OutgoingRequest renew(int slot, long number) {
+    private OutgoingRequest renew(int slot, long number, boolean protobuf) {
         int slots = namespace.caller().slots();
-        String name =
-                ReplicaSetPods.nodeName((int) (number / slots % LEASES_PER_SLOT) * slots + slot);
+        int lease = (int) (number / slots % LEASES_PER_SLOT) * slots + slot;
+        String name = ReplicaSetPods.nodeName(lease);
         String version = leaseVersions.getOrDefault(name, "");
-        byte[] lease = NodeBodies.lease(name, "", version).getBytes(UTF_8);
-        return version.isEmpty()
-                ? OutgoingRequest.of(HttpMethod.POST, namespace.leases(), lease)
-                : OutgoingRequest.of(HttpMethod.PUT, namespace.leases() + "/" + name, lease);
+        OutgoingRequest write = NodeBodies.writeLease(namespace.leases(), name, "", version);
+        return protobuf ? ProtobufBodies.of(write) : write;
     }
 
-    private void noteLease(ApiResponse response) {
-        ObjectHead object = ObjectHead.ofJson(response.text());
+    private void noteLease(ObjectHead object) {
         if (object.name().startsWith("node-")) {
             leaseVersions.put(object.name(), object.version());
         }
-    }
-
-    /// Creates, reads and renews in turn.
-    ApiLoad.RequestSource mixed() {
-        List<ApiLoad.RequestSource> all = List.of(this::create, this::read, this::renew);
-        return (slot, number) -> all.get((int) (number % all.size())).request(slot, number);
     }
 
     /// Creates the owners of other pods.
@@ -178,17 +164,6 @@ final class LoadSession implements AutoCloseable {
         var deployed = DeploymentPods.prepare(namespace, count, podBytes);
         cleanUpWith(closer, "pods", () -> deletePods(client, deployed, count));
         return deployed;
-    }
-
-    /// Strategic merge patches of one condition in the status of running pods.
-    static ApiLoad patches(ApiCaller client, DeploymentPods pods) {
-        var patches = new AtomicLong();
-        return client.load(_ -> {
-            long number = patches.getAndIncrement();
-            return pods.patchStatus(
-                    DeploymentPods.scattered(number, pods.count()),
-                    ReplicaSetPods.conditionPatch(number));
-        });
     }
 
     /// Creates custom objects, and returns server-side applies of their whole configurations, with
@@ -206,6 +181,11 @@ final class LoadSession implements AutoCloseable {
         ApiLoad load = client.load(_ -> widgets.apply(namespace, applies.getAndIncrement()));
         load.times(objects).require("first applies");
         return load;
+    }
+
+    /// Measures a [#load] in a closed loop.
+    void drive(String scenario, int round, String kind, Phases phases) throws InterruptedException {
+        measure(scenario, round, meter -> load(kind).drive(phases, meter));
     }
 
     /// Runs a load, and adds its sample to the results.
@@ -251,21 +231,6 @@ final class LoadSession implements AutoCloseable {
     private void cleanUpWith(Closer closer, String what, ResultCollector.Step deletion) {
         if (server.outlivesRun()) {
             closer.add(what, () -> results.attempt("deleting " + what, deletion));
-        }
-    }
-
-    /// Deletes the namespace if the server outlives the run.
-    @Override
-    public void close() {
-        try (var closer = new Closer()) {
-            ApiCaller caller = closer.add(namespace.caller());
-            cleanUpWith(
-                    closer,
-                    namespace.name(),
-                    () -> {
-                        deletePods(caller, pods, created.get());
-                        namespace.delete();
-                    });
         }
     }
 }

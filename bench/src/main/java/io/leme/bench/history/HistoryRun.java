@@ -18,7 +18,6 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.regex.Pattern;
@@ -56,15 +55,11 @@ public record HistoryRun(CommandLine line) implements BenchCommand {
             long resident = server.largestResidentBytes();
             long disk = DataDirectory.bytes(directory.store());
             long heap = server.liveHeapBytes();
-            System.out.print(
-                    String.format(
-                            Locale.ROOT,
-                            "%s; %,d changes of %,d pods with a turnover of %d %%, written in %,d s%n",
-                            machine(),
-                            size.changes(),
-                            size.pods(),
-                            size.turnoverPercent(),
-                            history.writingSeconds()));
+            String load =
+                    describe(
+                            "{--changes} changes of {--pods} pods with a turnover of {--turnover} %");
+            System.out.printf(
+                    "%s; %s, written in %,d s%n", machine(), load, history.writingSeconds());
             System.out.print(times.text());
             double ratio = times.spread(PAST).median() / times.spread(PRESENT).median();
             System.out.print(

@@ -11,13 +11,13 @@ import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.report.Spread;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -28,11 +28,9 @@ import java.util.regex.Pattern;
 /// Runs `leme bench overload`: the rounds of each scenario beside the ordinary user. A server that
 /// dies or stops answering is replaced, so that the remaining scenarios have results too.
 public final class OverloadRun implements BenchCommand {
-    private static final List<String> HEADING =
-            List.of(
-                    "scenario,alive,pods,responses,median s,longest s,user p99 ms,user errors"
-                            .concat(",heap MB,extra MB,RSS MB")
-                            .split(","));
+    private static final String HEADING =
+            "scenario,alive,pods,responses,median s,longest s,user p99 ms,user errors,heap MB,"
+                    + "extra MB,RSS MB";
 
     /// More than the requests of controllers hold.
     private static final long IDLE_REQUEST_BYTES = 512 * 1024;
@@ -46,7 +44,7 @@ public final class OverloadRun implements BenchCommand {
     private final ScenarioRounds.Amounts amounts;
     private final boolean measuresHeap;
     private final List<HttpProtocol> protocols;
-    private final List<List<String>> rows = new ArrayList<>(List.of(HEADING));
+    private final List<List<String>> rows = new ArrayList<>(List.of(List.of(HEADING.split(","))));
     private final List<String> notes = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
 
@@ -69,18 +67,15 @@ public final class OverloadRun implements BenchCommand {
     }
 
     public int run() throws IOException, InterruptedException {
-        var remaining = new ArrayDeque<>(OverloadScenario.parseAll(line.list("--scenarios")));
+        var remaining =
+                new ArrayDeque<>(scenarios(OverloadScenario.class, OverloadScenario::isInAll));
         while (!remaining.isEmpty()) {
             try (var closer = new Closer()) {
                 runOn(OverloadedServer.start(this, closer), remaining);
             }
         }
         String load =
-                "%d rounds with HTTP %s; %d keys"
-                        .formatted(
-                                line.number("--rounds"),
-                                String.join(", ", line.list("--http")),
-                                amounts.keys());
+                describe("{--rounds} rounds with HTTP " + line.text("--http") + "; {--keys} keys");
         return OverloadedServer.publish(this, "overload.txt", load, rows, notes, problems);
     }
 
@@ -95,19 +90,15 @@ public final class OverloadRun implements BenchCommand {
         }
         if (listsAllPods && rounds.pods() < amounts.pods()) {
             notes.add(
-                    "%d of %d pods fit; the server refused more with 429"
-                            .formatted(rounds.pods(), amounts.pods()));
+                    rounds.pods()
+                            + describe(" of {--pods} pods fit; the server refused more with 429"));
         }
         Duration idle = line.seconds("--idle");
         if (idle.isPositive()) {
             Thread.sleep(idle);
             MemoryUse left = target.memory();
-            notes.add(
-                    "after %d s without load: heap %s MB, RSS %s MB"
-                            .formatted(
-                                    idle.toSeconds(),
-                                    mebibytes(left.heapBytes()),
-                                    mebibytes(left.residentBytes())));
+            String note = describe("after {--idle} s without load: heap %s MB, RSS %s MB");
+            notes.add(note.formatted(mebibytes(left.heapBytes()), mebibytes(left.residentBytes())));
         }
     }
 
@@ -148,15 +139,12 @@ public final class OverloadRun implements BenchCommand {
                 found.add("no request succeeded");
             }
             rows.add(row());
-            System.err.println(
-                    String.format(
-                            Locale.ROOT,
-                            "%s (CPU so far: server %.0f s, driver %.0f s)",
-                            String.join("  ", rows.getLast()),
-                            server.cpuSeconds(),
-                            ProcessGroup.DRIVER.cpuSeconds()));
+            String used =
+                    " (CPU so far: server %.0f s, driver %.0f s)"
+                            .formatted(server.cpuSeconds(), ProcessGroup.DRIVER.cpuSeconds());
+            System.err.println(String.join("  ", rows.getLast()) + used);
             for (String problem : found) {
-                problems.add(scenario.label() + ": " + problem);
+                problems.add(scenario + ": " + problem);
                 System.err.println(problems.getLast());
             }
             return fit;
@@ -213,12 +201,12 @@ public final class OverloadRun implements BenchCommand {
 
         private List<String> row() {
             return List.of(
-                    scenario.label(),
+                    scenario.toString(),
                     target.server().process().isAlive() ? "yes" : "no",
                     Integer.toString(rounds.pods()),
                     outcomes.toString(),
-                    String.format(Locale.ROOT, "%.2f", outcomes.seconds(50)),
-                    String.format(Locale.ROOT, "%.2f", outcomes.seconds(100)),
+                    Spread.format(outcomes.seconds(50)),
+                    Spread.format(outcomes.seconds(100)),
                     work.map(each -> Long.toString(each.p99Millis())).orElse("-"),
                     work.map(each -> Integer.toString(each.errors())).orElse("-"),
                     mebibytes(before.heapBytes()) + " > " + mebibytes(after.heapBytes()),

@@ -1,7 +1,5 @@
 package io.leme.bench.overload;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -38,23 +36,13 @@ enum OverloadScenario {
         this.expected = Set.of(expected);
     }
 
-    /// @param names of scenarios, or `all`, which leaves out YAML because it is slow
-    static List<OverloadScenario> parseAll(List<String> names) {
-        List<String> known = Arrays.stream(values()).map(OverloadScenario::label).toList();
-        for (String name : names) {
-            if (!name.equals("all") && !known.contains(name)) {
-                throw new IllegalArgumentException(
-                        "no scenario '%s'; there are %s".formatted(name, String.join(", ", known)));
-            }
-        }
-        return Arrays.stream(values())
-                .filter(each ->
-                        (names.contains("all") && each != LIST_YAML && each != LISTS_YAML)
-                                || names.contains(each.label()))
-                .toList();
+    /// `all` leaves out YAML, because it is slow.
+    boolean isInAll() {
+        return this != LIST_YAML && this != LISTS_YAML;
     }
 
-    String label() {
+    @Override
+    public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

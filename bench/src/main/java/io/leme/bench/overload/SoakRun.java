@@ -59,9 +59,7 @@ public record SoakRun(CommandLine line) implements BenchCommand {
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of("seconds", "updates", "heap MB", "RSS MB"));
         samples.forEach(sample -> rows.add(sample.row()));
-        String load =
-                "%d kinds with objects of %d bytes"
-                        .formatted(line.number("--kinds"), line.number("--object-bytes"));
+        String load = describe("{--kinds} kinds with objects of {--object-bytes} bytes");
         int status = OverloadedServer.publish(this, "soak.txt", load, rows, notes, problems);
         write(
                 "soak.svg",

@@ -11,11 +11,12 @@ import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.FixedCountRun;
 import io.leme.testbed.load.GrpcLoad;
+import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
+import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Target;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
-import io.leme.wire.rpc.TxnRequest;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;
@@ -29,7 +30,6 @@ import java.util.function.Consumer;
 
 /// Prepares the scenarios that go to the store's own port.
 record StoreRounds(LocalApiServer server) {
-    private static final int KEYS_PER_TXN = 125;
     private static final int TXNS_IN_FLIGHT = 8;
     private static final int VALUE_BYTES = 256;
     private static final int PUT_BYTES = 1_000_000;
@@ -37,19 +37,13 @@ record StoreRounds(LocalApiServer server) {
 
     ScenarioRounds.Round jsonRange(int keys) throws IOException, InterruptedException {
         try (Connections connections = Connections.open(store(), 1)) {
-            var load =
-                    GrpcLoad.of(
-                            connections,
-                            KVGrpc.getTxnMethod(),
-                            number -> txn(number * KEYS_PER_TXN, keys));
-            FixedCountRun.of(load, Math.ceilDiv(keys, KEYS_PER_TXN), TXNS_IN_FLIGHT)
-                    .require("filling the store");
+            var filled = new KeyGenerator("/range/", keys, VALUE_BYTES);
+            Loads.fill(connections, filled, TXNS_IN_FLIGHT).require("filling the store");
         }
-        var range =
-                OutgoingRequest.post(
-                        "/v3/kv/range",
-                        "{\"key\":\"%s\",\"range_end\":\"%s\"}"
-                                .formatted(base64("/range/"), base64("/range0")));
+        String body =
+                "{\"key\":\"%s\",\"range_end\":\"%s\"}"
+                        .formatted(base64("/range/"), base64("/range0"));
+        var range = OutgoingRequest.post("/v3/kv/range", body);
         ApiEndpoint admin = server.endpoint();
         var json = new ApiEndpoint("store", url(), admin.trust(), admin.client(), Map.of());
         return (_, outcomes) -> {
@@ -61,36 +55,20 @@ record StoreRounds(LocalApiServer server) {
 
     /// gRPC has no HTTP/1.1, so those rounds differ by using many connections.
     ScenarioRounds.Round largePuts(int puts) {
-        PutRequest put = put("/large", PUT_BYTES);
+        // Zeros, because other values would soon exceed the quota of the store.
+        ByteString value = ByteString.copyFrom(new byte[PUT_BYTES]);
+        PutRequest put = Loads.putRequest(ByteString.copyFromUtf8("/large"), value);
         return (protocol, outcomes) -> {
             int count = protocol == HttpProtocol.HTTP_2 ? 1 : MANY_CONNECTIONS;
             try (Connections connections = Connections.open(store(), count)) {
-                var load = GrpcLoad.of(connections, KVGrpc.getPutMethod(), _ -> put);
-                var run =
-                        new FixedCountRun(
-                                puts,
-                                puts,
-                                (slot, number, done) ->
-                                        load.start(slot % count, number, counted(outcomes, done)));
+                Load load = GrpcLoad.of(connections, KVGrpc.getPutMethod(), _ -> put);
+                Load counting =
+                        load.through((on, i, done) -> load.start(on, i, counted(outcomes, done)));
+                FixedCountRun run = FixedCountRun.of(counting, puts, puts);
                 run.start();
                 Outcomes.await(run);
             }
         };
-    }
-
-    private static TxnRequest txn(long firstKey, int keys) {
-        TxnRequest.Builder txn = TxnRequest.newBuilder();
-        for (long key = firstKey; key < Math.min(keys, firstKey + KEYS_PER_TXN); key++) {
-            txn.addSuccessBuilder().setRequestPut(put("/range/" + key, VALUE_BYTES));
-        }
-        return txn.build();
-    }
-
-    private static PutRequest put(String key, int valueBytes) {
-        return PutRequest.newBuilder()
-                .setKey(ByteString.copyFromUtf8(key))
-                .setValue(ByteString.copyFrom(new byte[valueBytes]))
-                .build();
     }
 
     private static String base64(String key) {
@@ -101,10 +79,7 @@ record StoreRounds(LocalApiServer server) {
         long start = System.nanoTime();
         Consumer<Status> end =
                 status -> {
-                    outcomes.add(
-                            status.getCode().name(),
-                            String.valueOf(status.getDescription()),
-                            start);
+                    outcomes.add(status.getCode().name(), status, start);
                     done.succeeded();
                 };
         return Load.Done.of(

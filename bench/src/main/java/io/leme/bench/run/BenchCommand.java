@@ -9,9 +9,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.NumberFormat;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Base of the commands: reads the flags that they share, and writes their results.
@@ -53,6 +59,28 @@ public interface BenchCommand {
 
     default double seconds(String flag) {
         return line().seconds(flag).toNanos() / 1e9;
+    }
+
+    /// The constants that `--scenarios` names, in the order of their declaration.
+    ///
+    /// @param inAll whether the name `all` includes a scenario
+    default <T extends Enum<T>> List<T> scenarios(Class<T> type, Predicate<T> inAll) {
+        List<String> names = line().list("--scenarios");
+        List<String> known = EnumSet.allOf(type).stream().map(T::toString).toList();
+        if (!names.stream().allMatch(name -> name.equals("all") || known.contains(name))) {
+            line().problem("--scenarios", "may name only " + known + " and all");
+        }
+        Predicate<T> all = inAll.and(_ -> names.contains("all"));
+        return EnumSet.allOf(type).stream()
+                .filter(all.or(one -> names.contains(one.toString())))
+                .toList();
+    }
+
+    /// Replaces each `{--flag}` in a text with its number, or with its duration in seconds.
+    default String describe(String text) {
+        var numbers = NumberFormat.getInstance(Locale.ROOT);
+        Matcher flags = Pattern.compile("\\{(--[a-z-]+)}").matcher(text);
+        return flags.replaceAll(flag -> numbers.format(seconds(flag.group(1))));
     }
 
     /// Prints the steps of a run, and returns the exit status: 1 if a step or a request has failed.

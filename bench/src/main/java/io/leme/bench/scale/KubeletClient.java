@@ -1,6 +1,7 @@
 package io.leme.bench.scale;
 
 import io.leme.testbed.body.NodeBodies;
+import io.leme.testbed.body.ProtobufBodies;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.http.ApiWatch;
 import io.leme.testbed.http.OutgoingRequest;
@@ -70,7 +71,7 @@ final class KubeletClient {
         ClusterCall kind =
                 leaseVersion.isEmpty() ? ClusterCall.CREATE_LEASE : ClusterCall.UPDATE_LEASE;
         OutgoingRequest write = NodeBodies.writeLease(LEASES, name, nodeUid, leaseVersion);
-        leaseVersion = client.call(kind, write, dueNanos).version();
+        leaseVersion = client.call(kind, ProtobufBodies.of(write), dueNanos).version();
     }
 
     /// Reads the node and patches the times of its conditions.

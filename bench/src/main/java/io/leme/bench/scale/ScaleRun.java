@@ -45,12 +45,8 @@ public final class ScaleRun implements BenchCommand {
         int podsPerNode = line.number("--pods-per-node", 1, MAX_PODS / nodes);
         line.number("--steps", 1, nodes);
         line.number("--pod-bytes", ReplicaSetPods.MIN_BYTES, Integer.MAX_VALUE);
-        requirePositive(
-                "--deployments",
-                "--duration",
-                "--lease-interval",
-                "--node-status-interval",
-                "--list-interval");
+        requirePositive("--deployments", "--duration");
+        requirePositive("--lease-interval", "--node-status-interval", "--list-interval");
         requireNotNegative("--turnover", "--node-lists", "--ramp");
         int mounted = Math.min(podsPerNode, line.number("--deployments"));
         if (2 + 2 * Math.ceilDiv(mounted * line.number("--watched-percent", 0, 100), 100)
@@ -69,12 +65,7 @@ public final class ScaleRun implements BenchCommand {
 
     public int run() throws IOException, InterruptedException {
         Files.createDirectories(outputDirectory());
-        try (ApiServer server =
-                line.isGiven("--kubeconfig")
-                        ? ExternalApiServer.running(
-                                ApiEndpoint.read(Path.of(line.text("--kubeconfig"))),
-                                line.list("--server-pid", Long::valueOf))
-                        : LocalApiServer.up(tempDirectory(), javaOptions())) {
+        try (ApiServer server = server()) {
             String conditions = conditions(server);
             try {
                 growAndCheck(server);
@@ -90,6 +81,14 @@ public final class ScaleRun implements BenchCommand {
         return Stream.concat(steps.stream(), checks.values().stream()).allMatch(Findings::passed)
                 ? 0
                 : 1;
+    }
+
+    private ApiServer server() throws IOException, InterruptedException {
+        if (!line.isGiven("--kubeconfig")) {
+            return LocalApiServer.up(tempDirectory(), javaOptions());
+        }
+        var endpoint = ApiEndpoint.read(Path.of(line.text("--kubeconfig")));
+        return ExternalApiServer.running(endpoint, line.list("--server-pid", Long::valueOf));
     }
 
     /// @throws IOException if the cluster is in use, or the owners of the pods can't be created
@@ -196,17 +195,10 @@ public final class ScaleRun implements BenchCommand {
                         ? server.endpoint().url().toString()
                         : ("leme up " + line.text("--java-opts")).strip();
         String load =
-                String.format(
-                        Locale.ROOT,
-                        "%.1f pods replaced a second for each 1,000 nodes; steps of %.0f s",
-                        line.decimal("--turnover"),
-                        seconds("--duration"));
-        return "%s; %s; %d Deployments; %s"
-                .formatted(
-                        machine(),
-                        target,
-                        line.number("--deployments"),
-                        line.isOn("--pods-only") ? "pods only" : load);
+                "{--turnover} pods replaced a second for each 1,000 nodes; steps of {--duration} s";
+        String what =
+                "{--deployments} Deployments; " + (line.isOn("--pods-only") ? "pods only" : load);
+        return machine() + "; " + target + "; " + describe(what);
     }
 
     /// The results so far, also of a run that was interrupted.

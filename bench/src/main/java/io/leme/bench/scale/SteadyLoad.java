@@ -9,15 +9,19 @@ import io.leme.testbed.body.NodeBodies;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.http.ApiWatch;
 import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.load.FixedCountRun;
+import io.leme.testbed.load.Load;
+import io.leme.testbed.load.LoadDriver;
+import io.leme.testbed.load.Pace;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -31,6 +35,8 @@ final class SteadyLoad implements AutoCloseable {
 
     /// The longest objective. The work of so many seconds may be unfinished.
     private static final int MAX_BACKLOG_SECONDS = 30;
+
+    private static final int KINDS_OF_WORK = 7;
 
     private static final byte[] ENDED =
             """
@@ -47,15 +53,15 @@ final class SteadyLoad implements AutoCloseable {
     private final List<KubeletClient> kubelets;
     private final List<String> watchedObjects;
     private final Set<Integer> busySlots = ConcurrentHashMap.newKeySet();
-    private final ExecutorService pacers = Executors.newVirtualThreadPerTaskExecutor();
+    private final List<LoadDriver> drivers = new ArrayList<>();
     private final ExecutorService workers = Executors.newVirtualThreadPerTaskExecutor();
+
+    private volatile long endNanos;
 
     private interface Work {
         /// @param index counts from 0
         void run(long index, long dueNanos) throws IOException, InterruptedException;
     }
-
-    private record PacedWork(String what, double perSecond, Work work) {}
 
     SteadyLoad(ClusterClient admin, PodSlots slots, List<KubeletClient> kubelets)
             throws IOException, InterruptedException {
@@ -73,69 +79,50 @@ final class SteadyLoad implements AutoCloseable {
         double rare = perSecond(line, "--list-interval");
         double renewals = nodes * perSecond(line, "--lease-interval");
         double reports = nodes * perSecond(line, "--node-status-interval");
-        double replacements = nodes * line.decimal("--turnover") / 1000;
-        double changes = watchedObjects.isEmpty() ? 0 : 2 * rare;
-        List<PacedWork> all =
-                List.of(
-                        new PacedWork(
-                                "renewals of leases",
-                                renewals,
-                                (i, due) -> kubelet(i).renewLease(due)),
-                        new PacedWork(
-                                "reports of nodes",
-                                reports,
-                                (i, due) -> kubelet(i).reportStatus(due)),
-                        new PacedWork("replacements of pods", replacements, this::replacePod),
-                        new PacedWork("changes of mounted objects", changes, this::changeMounted),
-                        new PacedWork(
-                                "lists by node", line.decimal("--node-lists"), this::listByNode),
-                        new PacedWork("lists of a namespace", rare, this::listNamespace),
-                        new PacedWork("lists of nodes", rare, this::listNodes));
-        long begin = System.nanoTime();
-        for (PacedWork each : all) {
-            double phase = (double) all.indexOf(each) / all.size();
-            var _ = pacers.submit(() -> pace(each, begin, length, phase));
+        endNanos = System.nanoTime() + length.toNanos();
+        pace("renewals of leases", renewals, (i, due) -> kubelet(i).renewLease(due));
+        pace("reports of nodes", reports, (i, due) -> kubelet(i).reportStatus(due));
+        pace("replacements of pods", nodes * line.decimal("--turnover") / 1000, this::replacePod);
+        pace("changes of mounts", watchedObjects.isEmpty() ? 0 : 2 * rare, this::changeMounted);
+        pace("lists by node", line.decimal("--node-lists"), this::listByNode);
+        pace("lists of a namespace", rare, this::listNamespace);
+        pace("lists of nodes", rare, this::listNodes);
+    }
+
+    /// Each kind of work is shifted by another share of its interval, so that they don't coincide.
+    private void pace(String what, double perSecond, Work work) {
+        if (perSecond > 0) {
+            long shift = (long) (drivers.size() * 1e9 / KINDS_OF_WORK / perSecond);
+            FixedCountRun.Sender sender =
+                    (_, index, done) ->
+                            workers.execute(() -> {
+                                attempt(what, work, index, done.dueAt() + shift);
+                                done.succeeded();
+                            });
+            var pace = new Pace.OpenLoop(perSecond, 2 + (int) (perSecond * MAX_BACKLOG_SECONDS));
+            drivers.add(LoadDriver.start(new Load.SentBy(1, 1, sender), pace));
         }
     }
 
-    /// @param phase the share of an interval after which the first work is due, from 0 to 1
-    /// @return the number of times that the work was due
-    private long pace(PacedWork paced, long beginNanos, Duration length, double phase)
-            throws InterruptedException {
-        var backlog = new Semaphore(1 + (int) (paced.perSecond * MAX_BACKLOG_SECONDS));
-        long count = (long) Math.ceil(paced.perSecond * length.toNanos() / 1e9 - phase);
-        for (long next = 0; next < count; next++) {
-            long index = next;
-            long due = beginNanos + (long) ((index + phase) * 1e9 / paced.perSecond);
-            Thread.sleep(Duration.ofNanos(due - System.nanoTime()));
-            if (backlog.tryAcquire()) {
-                workers.execute(() -> {
-                    attempt(paced, index, due);
-                    backlog.release();
-                });
-            } else {
-                admin.seen().failed(paced.what + ": not started, because too many are unfinished");
-            }
-        }
-        return count;
-    }
-
-    private void attempt(PacedWork paced, long index, long dueNanos) {
+    private void attempt(String what, Work work, long index, long dueNanos) {
         try {
-            paced.work.run(index, dueNanos);
+            if (dueNanos - endNanos < 0) {
+                Thread.sleep(Duration.ofNanos(dueNanos - System.nanoTime()));
+                work.run(index, dueNanos);
+            }
         } catch (IOException e) {
             admin.seen().failed(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            admin.seen().failed(paced.what + ": " + e);
+            admin.seen().failed(what + ": " + e);
         } catch (InterruptedException _) {
-            admin.seen().failed(paced.what + ": unfinished at the end");
+            admin.seen().failed(what + ": unfinished at the end");
         }
     }
 
     /// Waits for the calls that are in flight after the end. One that takes longer has missed every
     /// objective, and fails when the load is closed.
     void drain() throws InterruptedException {
-        pacers.close();
+        drivers.forEach(LoadDriver::close);
         workers.shutdown();
         var _ = workers.awaitTermination(MAX_BACKLOG_SECONDS, TimeUnit.SECONDS);
     }
@@ -252,10 +239,9 @@ final class SteadyLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        for (ExecutorService threads : List.of(pacers, workers)) {
-            threads.shutdownNow();
-            threads.close();
-        }
+        drivers.forEach(LoadDriver::close);
+        workers.shutdownNow();
+        workers.close();
         controller.close();
         scheduler.close();
     }

@@ -45,12 +45,8 @@ public record DeploymentRun(CommandLine line) implements BenchCommand {
                 System.err.printf("round %d of %d%n", round, line.number("--rounds"));
                 measureRound(table);
             }
-            System.out.printf(
-                    "%s; %d Deployments of %d pods on %d nodes%n",
-                    machine(),
-                    line.number("--deployments"),
-                    line.number("--replicas"),
-                    line.number("--nodes"));
+            String load = "{--deployments} Deployments of {--replicas} pods on {--nodes} nodes";
+            System.out.println(machine() + "; " + describe(load));
         }
         System.out.print(table.text());
         return 0;

@@ -79,8 +79,11 @@ class GatewayRunTest {
 
     @Test
     void aNewServerIsMeasuredFromItsStart() throws Exception {
-        Results results =
-                newRun("--scenarios=cold").cold(own(), Duration.ofSeconds(1)).results("a test");
+        GatewayRun run = newRun("--scenarios=cold");
+
+        run.cold(own(), Duration.ofSeconds(1));
+
+        Results results = run.results().results("a test");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios())
@@ -131,8 +134,9 @@ class GatewayRunTest {
 
     private Results measure(String flags, ServerSource server) throws Exception {
         GatewayRun run = newRun(flags);
-        var scenarios = GatewayScenario.parseAll(run.line().list("--scenarios"));
-        Results results = run.measure(scenarios, List.of(server)).results("a test");
+        var scenarios = run.scenarios(GatewayScenario.class, GatewayScenario::isInAll);
+        run.measure(scenarios, List.of(server));
+        Results results = run.results().results("a test");
         assertThat(results.problems()).isEmpty();
         return results;
     }

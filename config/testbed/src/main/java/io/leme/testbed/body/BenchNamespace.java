@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiResponse;
+import io.leme.testbed.http.ObjectHead;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Polling;
 import io.netty.handler.codec.http.HttpMethod;
@@ -18,7 +19,7 @@ import java.util.UUID;
 /// @param caller creates and deletes objects in it
 public record BenchNamespace(ApiCaller caller, String name) {
     /// Precedes the send time in a config map.
-    public static final String STAMP = "\"sent\":\"";
+    private static final String STAMP = "\"sent\":\"";
 
     private static final String NAMESPACES = "/api/v1/namespaces";
     private static final String FILLER = "x".repeat(230);
@@ -77,6 +78,11 @@ public record BenchNamespace(ApiCaller caller, String name) {
                         .formatted(configMapName(number), STAMP, System.nanoTime(), FILLER);
         String path = method.equals(HttpMethod.POST) ? path("configmaps") : configMap(number);
         return OutgoingRequest.of(method, path, json.getBytes(UTF_8));
+    }
+
+    /// The time since a config map was sent.
+    public static long ageNanos(ObjectHead configMap) {
+        return System.nanoTime() - Long.parseLong(ObjectHead.jsonField(configMap.json(), STAMP));
     }
 
     /// Deletes the namespace, whose pods must have been deleted, because there are too many for one

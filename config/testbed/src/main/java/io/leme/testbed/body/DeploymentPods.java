@@ -1,11 +1,13 @@
 package io.leme.testbed.body;
 
 import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiLoad;
 import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// Requests for numbered pods, which belong to the owners in turn. Unless a node is named, they are
 /// on a hundred nodes in turn.
@@ -92,6 +94,15 @@ public record DeploymentPods(BenchNamespace namespace, List<ReplicaSetPods> owne
 
     public OutgoingRequest patchStatus(long pod, byte[] patch) {
         return OutgoingRequest.strategicPatch(path(pod) + "/status", patch);
+    }
+
+    /// Patches one condition in the status of running pods, differently each time.
+    public ApiLoad probes(ApiCaller caller) {
+        var probes = new AtomicLong();
+        return caller.load(_ -> {
+            long number = probes.getAndIncrement();
+            return patchStatus(scattered(number, count), ReplicaSetPods.conditionPatch(number));
+        });
     }
 
     /// Does not wait for the pod's node.

@@ -70,11 +70,12 @@ public final class NodeBodies {
                 .getBytes(StandardCharsets.UTF_8);
     }
 
-    /// The JSON of the lease of a node, renewed now.
+    /// Creates or renews the lease of a node, in JSON.
     ///
     /// @param nodeUid empty for a lease without an owner
     /// @param version of the lease to renew; empty to create it
-    public static String lease(String node, String nodeUid, String version) {
+    public static OutgoingRequest writeLease(
+            String leases, String node, String nodeUid, String version) {
         String owner =
                 nodeUid.isEmpty()
                         ? ""
@@ -82,21 +83,19 @@ public final class NodeBodies {
                         ,"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"%s","uid":"%s"}]\
                         """
                                 .formatted(node, nodeUid);
-        return """
-        {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s",\
-        "resourceVersion":"%2$s"%3$s},"spec":{"holderIdentity":"%1$s","leaseDurationSeconds":40,\
-        "renewTime":"%4$s"}}\
-        """
-                .formatted(node, version, owner, MICRO_TIME.format(Instant.now()));
-    }
-
-    /// Creates or renews a [#lease] in protobuf.
-    public static OutgoingRequest writeLease(
-            String leases, String node, String nodeUid, String version) {
-        byte[] body = ProtobufBodies.of(lease(node, nodeUid, version));
+        String lease =
+                """
+                {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s",\
+                "resourceVersion":"%2$s"%3$s},"spec":{"holderIdentity":"%1$s","leaseDurationSeconds":40,\
+                "renewTime":"%4$s"}}\
+                """
+                        .formatted(node, version, owner, MICRO_TIME.format(Instant.now()));
         return version.isEmpty()
-                ? OutgoingRequest.protobuf(HttpMethod.POST, leases, body)
-                : OutgoingRequest.protobuf(HttpMethod.PUT, leases + "/" + node, body);
+                ? OutgoingRequest.post(leases, lease)
+                : OutgoingRequest.of(
+                        HttpMethod.PUT,
+                        leases + "/" + node,
+                        lease.getBytes(StandardCharsets.UTF_8));
     }
 
     public static byte[] binding(String pod, String node) {

@@ -76,7 +76,7 @@ public final class ApiCaller implements AutoCloseable {
     private ApiCaller dial(List<ApiChannel.Route> routes) throws IOException, InterruptedException {
         try {
             for (int i = 0; i < channels.length(); i++) {
-                channels.set(i, routes.get(i % routes.size()).dial(loops));
+                channels.set(i, new ApiChannel(routes.get(i % routes.size()), loops));
                 channels.get(i).awaitSocket();
             }
             for (int i = 0; i < channels.length(); i++) {
@@ -184,14 +184,12 @@ public final class ApiCaller implements AutoCloseable {
         }
         int index = slot % channels.length();
         ApiChannel known = channels.get(index);
-        ApiChannel channel = reconnects && known.isClosed() ? reconnect(index) : known;
-        channel.send(request, reader);
-        return () -> channel.cancel(reader);
+        return (reconnects && known.isClosed() ? reconnect(index) : known).send(request, reader);
     }
 
     private synchronized ApiChannel reconnect(int index) {
         if (channels.get(index).isClosed()) {
-            channels.set(index, channels.get(index).route().dial(loops));
+            channels.set(index, new ApiChannel(channels.get(index).route(), loops));
         }
         return channels.get(index);
     }

@@ -1,10 +1,11 @@
 package io.leme.testbed.http;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
-import io.netty.channel.ChannelPipeline;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -13,49 +14,60 @@ import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
-import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpClientCodec;
+import io.netty.handler.codec.http.HttpContent;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.LastHttpContent;
+import io.netty.handler.codec.http2.DefaultHttp2WindowUpdateFrame;
+import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
+import io.netty.handler.codec.http2.Http2GoAwayFrame;
+import io.netty.handler.codec.http2.Http2MultiplexHandler;
+import io.netty.handler.codec.http2.Http2ResetFrame;
+import io.netty.handler.codec.http2.Http2Settings;
+import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
+import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/// One connection. Requests wait for its TLS handshake.
+/// One connection. Requests wait for its TLS handshake. With HTTP/2 it has the windows of Go's
+/// client, and each stream is a channel that looks like a connection of HTTP/1.1.
 ///
-/// Threads: any. The methods of subclasses run on the event loop.
-abstract sealed class ApiChannel permits Http1Channel, Http2Channel {
+/// Threads: any.
+final class ApiChannel {
+    private static final int MAX_LINE_BYTES = 4096;
+    private static final int MAX_HEADER_BYTES = 10 << 20;
+    private static final int MAX_CHUNK_BYTES = 64 << 10;
+    private static final int STREAM_WINDOW_BYTES = 4 << 20;
+    private static final int CONNECTION_WINDOW_BYTES = 1 << 30;
+
     private final Route route;
-    private final Channel channel;
+    private final Channel socket =
+            Epoll.isAvailable() ? new EpollSocketChannel() : new NioSocketChannel();
+    private final Exchanges exchanges = new Exchanges();
     private final Promise<Channel> connected;
     private final Promise<Channel> secured;
     private volatile boolean goingAway;
 
     /// All that is needed to make a connection.
-    record Route(ApiEndpoint endpoint, HttpProtocol protocol, SslContext tls) {
-        ApiChannel dial(EventLoopGroup loops) {
-            Channel socket =
-                    Epoll.isAvailable() ? new EpollSocketChannel() : new NioSocketChannel();
-            socket.config().setOption(ChannelOption.TCP_NODELAY, true);
-            var _ = loops.register(socket);
-            ApiChannel made =
-                    switch (protocol) {
-                        case HTTP_1_1 -> new Http1Channel(this, socket);
-                        case HTTP_2 -> new Http2Channel(this, socket);
-                    };
-            socket.eventLoop().execute(made::connect);
-            return made;
-        }
-    }
+    record Route(ApiEndpoint endpoint, HttpProtocol protocol, SslContext tls) {}
 
-    ApiChannel(Route route, Channel channel) {
+    /// Begins to connect.
+    ApiChannel(Route route, EventLoopGroup loops) {
         this.route = route;
-        this.channel = channel;
-        this.connected = channel.eventLoop().newPromise();
-        this.secured = channel.eventLoop().newPromise();
+        socket.config().setOption(ChannelOption.TCP_NODELAY, true);
+        var _ = loops.register(socket);
+        this.connected = socket.eventLoop().newPromise();
+        this.secured = socket.eventLoop().newPromise();
+        socket.eventLoop().execute(this::connect);
     }
 
     static EventLoopGroup newLoops(int threads) {
@@ -65,40 +77,55 @@ abstract sealed class ApiChannel permits Http1Channel, Http2Channel {
                 Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory());
     }
 
-    /// Adds the codec of the protocol, behind TLS.
-    abstract void addCodec(ChannelPipeline pipeline);
-
-    abstract void write(OutgoingRequest request, ResponseReader reader);
-
-    /// Tells the server that nobody waits for a response any more.
-    abstract void abandon(ResponseReader reader);
-
     private void connect() {
         ApiEndpoint server = route.endpoint;
-        SslHandler tls = route.tls.newHandler(channel.alloc(), server.serverName(), server.port());
-        addCodec(channel.pipeline().addLast(tls));
+        SslHandler tls = route.tls.newHandler(socket.alloc(), server.serverName(), server.port());
+        socket.pipeline().addLast(tls).addLast(codec()).addLast(exchanges);
         var _ =
                 tls.handshakeFuture()
                         .addListener(result -> {
                             if (!result.isSuccess()) {
                                 refuse("the TLS handshake failed: " + result.cause());
-                            } else if (route.protocol == HttpProtocol.HTTP_2
-                                    && !route.protocol
-                                            .alpnName()
-                                            .equals(tls.applicationProtocol())) {
-                                refuse("the server does not support HTTP/2");
+                            } else if (route.protocol == HttpProtocol.HTTP_1_1) {
+                                secured.trySuccess(socket);
+                            } else if (route.protocol
+                                    .alpnName()
+                                    .equals(tls.applicationProtocol())) {
+                                // No initial setting enlarges the window of the connection.
+                                var _ =
+                                        socket.write(
+                                                new DefaultHttp2WindowUpdateFrame(
+                                                        CONNECTION_WINDOW_BYTES));
+                                secured.trySuccess(socket);
                             } else {
-                                secured.trySuccess(channel);
+                                refuse("the server does not support HTTP/2");
                             }
                         });
+        ChannelFuture dialled = socket.connect(new InetSocketAddress(server.host(), server.port()));
         var _ =
-                channel.connect(new InetSocketAddress(server.host(), server.port()))
-                        .addListener(result -> {
-                            if (!result.isSuccess()) {
-                                refuse("no connection: " + result.cause());
-                            }
-                            connected.trySuccess(channel);
-                        });
+                dialled.addListener(result -> {
+                    if (!result.isSuccess()) {
+                        refuse("no connection: " + result.cause());
+                    }
+                    connected.trySuccess(socket);
+                });
+    }
+
+    private ChannelHandler[] codec() {
+        if (route.protocol == HttpProtocol.HTTP_1_1) {
+            return new ChannelHandler[] {
+                new HttpClientCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES)
+            };
+        }
+        var settings = new Http2Settings().pushEnabled(false).maxHeaderListSize(MAX_HEADER_BYTES);
+        var frames =
+                Http2FrameCodecBuilder.forClient()
+                        .initialSettings(settings.initialWindowSize(STREAM_WINDOW_BYTES))
+                        // Delays requests above the server's limit instead of failing them.
+                        .encoderEnforceMaxConcurrentStreams(true)
+                        // Watches would keep a closed connection open.
+                        .gracefulShutdownTimeoutMillis(0);
+        return new ChannelHandler[] {frames.build(), new Http2MultiplexHandler(new Exchanges())};
     }
 
     private void refuse(String why) {
@@ -121,57 +148,51 @@ abstract sealed class ApiChannel permits Http1Channel, Http2Channel {
         }
     }
 
+    /// Returns what cancels the request.
+    ///
     /// A failure is never reported in a nested call, because Netty queues the listeners that a
     /// listener adds. So a reader may send the next request, which fails too.
-    void send(OutgoingRequest request, ResponseReader reader) {
+    Runnable send(OutgoingRequest request, ResponseReader reader) {
+        Exchanges carrier = route.protocol == HttpProtocol.HTTP_1_1 ? exchanges : new Exchanges();
         var _ =
                 secured.addListener(result -> {
                     if (!result.isSuccess()) {
                         reader.failed(result.cause());
-                    } else if (!channel.isActive()) {
+                    } else if (!socket.isActive()) {
                         reader.failed(new IOException("the connection is closed"));
                     } else if (!reader.hasEnded()) {
-                        write(request, reader);
+                        carrier.write(request, reader);
                     }
                 });
+        return () -> {
+            try {
+                socket.eventLoop().execute(() -> carrier.cancel(reader));
+            } catch (RejectedExecutionException e) {
+                reader.failed(e);
+            }
+        };
     }
 
-    void cancel(ResponseReader reader) {
-        var late = new IOException("the client has stopped waiting");
-        try {
-            channel.eventLoop()
-                    .execute(() -> {
-                        reader.failed(late);
-                        abandon(reader);
-                    });
-        } catch (RejectedExecutionException _) {
-            reader.failed(late);
-        }
-    }
-
-    /// Passes on the header fields that both versions of HTTP have.
-    void forEachField(OutgoingRequest request, BiConsumer<CharSequence, CharSequence> fields) {
-        fields.accept(HttpHeaderNames.ACCEPT, request.accept());
-        fields.accept(HttpHeaderNames.USER_AGENT, "leme-bench");
-        route.endpoint.headers().forEach(fields);
-        if (request.hasBody()) {
-            fields.accept(HttpHeaderNames.CONTENT_TYPE, request.contentType());
-            fields.accept(HttpHeaderNames.CONTENT_LENGTH, Integer.toString(request.body().length));
-        }
-    }
-
-    /// The server has announced that it takes no further request.
-    void goAway() {
-        goingAway = true;
-    }
-
+    /// Also if the server has announced that it takes no further request.
     boolean isClosed() {
-        return goingAway || !channel.isOpen();
+        return goingAway || !socket.isOpen();
     }
 
     void stopReading() {
-        channel.pipeline().addFirst(new ReadBlocker());
-        channel.config().setAutoRead(false);
+        socket.pipeline().addFirst(new ReadBlocker());
+        socket.config().setAutoRead(false);
+    }
+
+    /// Closes below TLS and HTTP/2, because they would try to send their last messages first.
+    void disconnect() {
+        ChannelHandlerContext first = socket.pipeline().firstContext();
+        if (first != null) {
+            var _ = first.close();
+        }
+    }
+
+    void close() {
+        var _ = socket.close();
     }
 
     /// Drops requests for more input, because decoders make them even without automatic reads.
@@ -180,26 +201,58 @@ abstract sealed class ApiChannel permits Http1Channel, Http2Channel {
         public void read(ChannelHandlerContext context) {}
     }
 
-    /// Closes below TLS and HTTP/2, because they would try to send their last messages first.
-    void disconnect() {
-        ChannelHandlerContext first = channel.pipeline().firstContext();
-        if (first != null) {
-            var _ = first.close();
-        }
-    }
-
-    void close() {
-        var _ = channel.close();
-    }
-
-    /// The last handler: closes the connection after an error, and reports its end.
-    abstract static class LastHandler extends SimpleChannelInboundHandler<Object> {
+    /// The last handler of the socket or of a stream. Responses come in the order of the requests.
+    private final class Exchanges extends SimpleChannelInboundHandler<Object> {
+        private final Queue<ResponseReader> readers = new ArrayDeque<>(1);
+        private Channel channel = socket;
         private @Nullable Throwable error;
 
-        abstract void closed(IOException cause);
+        void write(OutgoingRequest request, ResponseReader reader) {
+            readers.add(reader);
+            if (route.protocol == HttpProtocol.HTTP_2) {
+                // On the event loop, a stream opens at once.
+                var stream = new Http2StreamChannelBootstrap(socket).open();
+                if (!stream.isSuccess()) {
+                    reader.failed(new IOException("no stream", stream.cause()));
+                    return;
+                }
+                channel = stream.getNow();
+                channel.pipeline().addLast(new Http2StreamFrameToHttpObjectCodec(false), this);
+            }
+            request.writeTo(channel, route.endpoint);
+        }
+
+        void cancel(ResponseReader reader) {
+            reader.failed(new IOException("the client has stopped waiting"));
+            if (readers.contains(reader)) {
+                var _ = channel.close();
+            }
+        }
 
         @Override
-        protected void channelRead0(ChannelHandlerContext context, Object message) {}
+        protected void channelRead0(ChannelHandlerContext context, Object message) {
+            if (message instanceof Http2GoAwayFrame) {
+                goingAway = true;
+            }
+            if (message instanceof HttpResponse head) {
+                readers.element().began(head.status().code());
+            }
+            if (message instanceof HttpContent content) {
+                readers.element().read(content.content());
+            }
+            if (message instanceof LastHttpContent) {
+                readers.remove().completed();
+            }
+        }
+
+        @Override
+        public void userEventTriggered(ChannelHandlerContext context, Object event) {
+            if (event instanceof Http2ResetFrame reset) {
+                Http2Error code = Http2Error.valueOf(reset.errorCode());
+                error = new IOException("the server reset the stream: " + code);
+            }
+            context.fireUserEventTriggered(event);
+        }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
@@ -209,7 +262,13 @@ abstract sealed class ApiChannel permits Http1Channel, Http2Channel {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            closed(new IOException("the connection was closed", error));
+            while (!readers.isEmpty()) {
+                readers.remove()
+                        .failed(
+                                error == null
+                                        ? new IOException("the connection was closed")
+                                        : error);
+            }
         }
     }
 }

@@ -45,7 +45,7 @@ public final class ApiLoad implements Load {
 
     /// Like [#drive(Phases, Meter)], without a warm-up.
     public Measurement drive(Duration length) throws InterruptedException {
-        return drive(new Phases(Duration.ZERO, length), Meter.NONE);
+        return drive(Phases.of(length), Meter.NONE);
     }
 
     /// The requests with the numbers below `count`.

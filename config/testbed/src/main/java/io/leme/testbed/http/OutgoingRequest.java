@@ -4,7 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.DefaultFullHttpRequest;
+import io.netty.handler.codec.http.DefaultHttpContent;
+import io.netty.handler.codec.http.DefaultHttpRequest;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpMethod;
+import io.netty.handler.codec.http.HttpVersion;
 
 /// A request before it is encoded. It can be sent many times.
 ///
@@ -89,12 +95,29 @@ public record OutgoingRequest(
         return accept.startsWith(PROTOBUF);
     }
 
-    boolean hasBody() {
-        return body.length > 0;
-    }
-
-    /// On the heap, so it needs no release.
-    ByteBuf sentBody() {
-        return Unpooled.wrappedBuffer(body, 0, complete ? body.length : body.length / 2);
+    /// Writes it to a channel that takes the messages of HTTP/1.1.
+    void writeTo(Channel channel, ApiEndpoint server) {
+        var head = new DefaultHttpRequest(HttpVersion.HTTP_1_1, method, server.path(path));
+        var fields = head.headers().set("host", server.url().getRawAuthority());
+        fields.set("accept", accept).set("user-agent", "leme-bench");
+        server.headers().forEach(fields::set);
+        if (body.length > 0) {
+            fields.set("content-type", contentType).setInt("content-length", body.length);
+        }
+        ByteBuf sent = Unpooled.wrappedBuffer(body, 0, complete ? body.length : body.length / 2);
+        if (complete) {
+            var whole =
+                    new DefaultFullHttpRequest(
+                            head.protocolVersion(),
+                            method,
+                            head.uri(),
+                            sent,
+                            fields,
+                            EmptyHttpHeaders.INSTANCE);
+            var _ = channel.writeAndFlush(whole);
+        } else {
+            var _ = channel.write(head);
+            var _ = channel.writeAndFlush(new DefaultHttpContent(sent));
+        }
     }
 }
