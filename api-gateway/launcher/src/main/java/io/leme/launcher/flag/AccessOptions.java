@@ -10,104 +10,77 @@ import io.leme.gateway.config.OpenIdSettings.ClaimMapping;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.outbound.HttpUrl;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 
 /// Reads the flags for authorizers and identity providers.
 final class AccessOptions {
 
+    private static final String MODE = "--authorization-mode";
+    private static final String OPEN_ID = "--oidc-.*";
     private static final List<String> ALGORITHMS = SigningAlgorithm.RSA_AND_ECDSA;
 
     private AccessOptions() {}
 
     static AuthorizationSettings authorization(CommandLine line) {
         Optional<Path> file =
-                file(
-                        line,
-                        "--authorization-config",
-                        List.of(
-                                "--authorization-mode",
-                                "--authorization-webhook-config-file",
-                                "--authorization-webhook-version",
-                                "--authorization-webhook-cache-authorized-ttl",
-                                "--authorization-webhook-cache-unauthorized-ttl"));
+                file(line, "--authorization-config", "--authorization-(mode|webhook-.*)");
         if (file.isPresent()) {
             return new AuthorizationSettings.ByFile(file.get());
         }
-        List<AuthorizationMode> modes = modes(line.list("--authorization-mode"), line);
+        if (line.list(MODE).isEmpty()) {
+            line.problem(MODE + " needs a mode");
+        }
+        List<AuthorizationMode> modes =
+                FlagChecks.each(line, MODE, AuthorizationMode::named, "there is no mode %s");
         Optional<WebhookSettings> webhook =
-                webhook(
-                        line,
-                        "--authorization-webhook-config-file",
-                        "--authorization-webhook-version",
-                        "--authorization-webhook-cache-authorized-ttl",
-                        "--authorization-webhook-cache-unauthorized-ttl");
+                webhook(line, "--authorization-webhook-", "authorized-ttl", "unauthorized-ttl");
         FlagChecks.requireTogether(
                 line,
-                "--authorization-mode=Webhook",
+                MODE + "=Webhook",
                 modes.contains(AuthorizationMode.WEBHOOK),
                 "--authorization-webhook-config-file",
                 webhook.isPresent());
-        return new AuthorizationSettings.ByFlags(modes, webhook);
+        return new AuthorizationSettings.ByFlags(modes.stream().distinct().toList(), webhook);
     }
 
     /// @param ownIssuers issuers of service account tokens, which can't be users' too
     static IdentityProviders providers(CommandLine line, List<String> ownIssuers) {
         return new IdentityProviders(
                 openId(line, ownIssuers),
-                file(line, "--authentication-config", openIdFlags(line)),
-                webhook(
-                        line,
-                        "--authentication-token-webhook-config-file",
-                        "--authentication-token-webhook-version",
-                        "--authentication-token-webhook-cache-ttl",
-                        "--authentication-token-webhook-cache-ttl"));
+                file(line, "--authentication-config", OPEN_ID),
+                webhook(line, "--authentication-token-webhook-", "ttl", "ttl"));
     }
 
-    private static List<AuthorizationMode> modes(List<String> names, CommandLine line) {
-        if (names.isEmpty()) {
-            line.problem("--authorization-mode needs a mode");
-        }
-        Set<AuthorizationMode> modes = new LinkedHashSet<>();
-        for (String name : names) {
-            AuthorizationMode.named(name)
-                    .ifPresentOrElse(
-                            modes::add,
-                            () -> line.problem("--authorization-mode: there is no mode " + name));
-        }
-        return List.copyOf(modes);
-    }
-
-    /// A file that takes the place of other options.
-    private static Optional<Path> file(CommandLine line, String file, List<String> replaced) {
+    /// A file that takes the place of the flags that match a pattern.
+    private static Optional<Path> file(CommandLine line, String file, String replaced) {
         Optional<Path> path = FlagChecks.file(line, file);
-        path.ifPresent(_ -> replaced.forEach(each -> line.exclude(file, each)));
+        path.ifPresent(_ -> line.exclude(file, given(line, replaced)));
         return path;
     }
 
+    private static String[] given(CommandLine line, String pattern) {
+        return line.given().stream().filter(flag -> flag.matches(pattern)).toArray(String[]::new);
+    }
+
+    /// @param prefix of the webhook's flags
     private static Optional<WebhookSettings> webhook(
-            CommandLine line, String file, String version, String acceptedTtl, String refusedTtl) {
-        Optional<Path> kubeconfig = FlagChecks.file(line, file);
-        if (kubeconfig.isEmpty()) {
-            return Optional.empty();
-        }
-        String named = line.text(version);
-        if (!WebhookSettings.VERSIONS.contains(named)) {
-            line.problem(version + ": " + named + " is neither v1 nor v1beta1");
-        }
-        Duration accepted = line.duration(acceptedTtl);
-        Duration refused = refusedTtl.equals(acceptedTtl) ? accepted : line.duration(refusedTtl);
-        return Optional.of(new WebhookSettings(kubeconfig.get(), named, accepted, refused));
+            CommandLine line, String prefix, String acceptedTtl, String refusedTtl) {
+        return FlagChecks.file(line, prefix + "config-file")
+                .map(kubeconfig ->
+                        new WebhookSettings(
+                                kubeconfig,
+                                FlagChecks.oneOf(
+                                        line, prefix + "version", WebhookSettings.VERSIONS),
+                                line.duration(prefix + "cache-" + acceptedTtl),
+                                line.duration(prefix + "cache-" + refusedTtl)));
     }
 
     /// @param ownIssuers issuers of service account tokens, which can't be users' too
     private static Optional<OpenIdSettings> openId(CommandLine line, List<String> ownIssuers) {
-        if (openIdFlags(line).isEmpty()) {
+        if (given(line, OPEN_ID).length == 0) {
             return Optional.empty();
         }
         String issuer = line.text("--oidc-issuer-url");
@@ -135,10 +108,6 @@ final class AccessOptions {
                         new ClaimMapping(
                                 line.text("--oidc-groups-claim"),
                                 line.text("--oidc-groups-prefix"))));
-    }
-
-    private static List<String> openIdFlags(CommandLine line) {
-        return line.given().stream().filter(flag -> flag.startsWith("--oidc-")).toList();
     }
 
     private static boolean isIssuer(String text) {

@@ -18,13 +18,8 @@ final class FrontProxyOptions {
         Optional<IdentityFiles> identity =
                 FlagChecks.keyPair(line, "--proxy-client-cert-file", "--proxy-client-key-file");
         Optional<Path> authority = FlagChecks.file(line, "--requestheader-client-ca-file");
-        if (line.path("--proxy-client-cert-file").isPresent()) {
-            FlagChecks.requireTogether(
-                    line,
-                    "--proxy-client-cert-file",
-                    true,
-                    "--requestheader-client-ca-file",
-                    authority.isPresent());
+        if (line.path("--proxy-client-cert-file").isPresent() && authority.isEmpty()) {
+            line.problem("--proxy-client-cert-file needs --requestheader-client-ca-file with it");
         }
         List<String> names = names(line, "--requestheader-allowed-names");
         var headers =

@@ -3,8 +3,6 @@ package io.leme.launcher.flag;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.gateway.server.AdvertisedAddress;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -41,17 +39,14 @@ public record MoveOptions(CommandLine line) {
     }
 
     private static Optional<String> url(String address, int standardPort) {
-        String authority = address.matches("[^\\[]*:.*:.*") ? "[" + address + "]" : address;
-        try {
-            var url = new URI("https://" + authority);
-            int port = url.getPort() < 0 ? standardPort : url.getPort();
-            return Optional.ofNullable(url.getHost())
-                    .filter(host -> authority.equals(host) || authority.equals(host + ":" + port))
-                    .filter(_ -> port > 0 && port <= 0xffff)
-                    .map(host -> AdvertisedAddress.url(host.replaceAll("[\\[\\]]", ""), port));
-        } catch (URISyntaxException _) {
-            return Optional.empty();
-        }
+        return FlagChecks.hostAndPort(address)
+                .filter(_ -> !address.matches(".*[^:]:"))
+                .flatMap(url -> {
+                    int port = url.getPort() < 0 ? standardPort : url.getPort();
+                    String host = url.getHost().replaceAll("[\\[\\]]", "");
+                    return Optional.of(AdvertisedAddress.url(host, port))
+                            .filter(_ -> port > 0 && port <= FlagChecks.MAX_PORT);
+                });
     }
 
     /// Decides on `--advertise-address`, before the remembered flags are added. A machine that

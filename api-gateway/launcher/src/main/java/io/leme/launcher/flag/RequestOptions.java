@@ -8,7 +8,6 @@ import io.leme.gateway.config.ServingSettings;
 import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.config.SniCertificate;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -45,39 +44,16 @@ final class RequestOptions {
                 externalHost(line),
                 port == 0 ? OptionalInt.empty() : OptionalInt.of(port),
                 line.period("--livez-grace-period"),
-                isJsonLog(line));
+                FlagChecks.oneOf(line, "--logging-format", List.of("text", "json")).equals("json"));
     }
 
-    /// An address of IPv6 gets its brackets.
     private static Optional<String> externalHost(CommandLine line) {
-        String given = line.text("--external-hostname");
-        if (given.isEmpty()) {
-            return Optional.empty();
+        Optional<String> given = line.optional("--external-hostname");
+        Optional<URI> url = given.flatMap(FlagChecks::hostAndPort);
+        if (given.isPresent() && url.isEmpty()) {
+            line.problem("--external-hostname", "is not of the form HOST[:PORT]");
         }
-        String host = given.matches("[^\\[]*:.*:.*") ? "[" + given + "]" : given;
-        if (!isAuthority(host)) {
-            line.problem("--external-hostname: " + given + " is not of the form HOST[:PORT]");
-        }
-        return Optional.of(host);
-    }
-
-    private static boolean isAuthority(String text) {
-        try {
-            var url = new URI("https://" + text);
-            return url.getHost() != null
-                    && url.getUserInfo() == null
-                    && text.equals(url.getRawAuthority());
-        } catch (URISyntaxException _) {
-            return false;
-        }
-    }
-
-    private static boolean isJsonLog(CommandLine line) {
-        String format = line.text("--logging-format");
-        if (!format.equals("text") && !format.equals("json")) {
-            line.problem("--logging-format", "is neither text nor json");
-        }
-        return format.equals("json");
+        return url.map(URI::getRawAuthority);
     }
 
     private static RequestLimits limits(CommandLine line) {

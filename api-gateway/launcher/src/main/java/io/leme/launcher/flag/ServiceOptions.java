@@ -12,19 +12,23 @@ import java.util.Optional;
 /// Reads the flags for service addresses and ports.
 final class ServiceOptions {
     private static final ServiceSettings STANDARD = ServiceSettings.STANDARD;
+    private static final String NODE_PORTS = "--service-node-port-range";
 
     private ServiceOptions() {}
 
     static ServiceSettings settings(CommandLine line) {
-        PortRange ports = nodePorts(line.text("--service-node-port-range"), line);
+        Optional<PortRange> range = PortRange.parse(line.text(NODE_PORTS));
+        if (range.isEmpty()) {
+            line.problem(NODE_PORTS, "is not a range of ports, such as " + STANDARD.nodePorts());
+        }
+        PortRange ports = range.orElse(STANDARD.nodePorts());
         int kubernetesPort = line.number("--kubernetes-service-node-port");
         if (kubernetesPort != 0 && !ports.contains(kubernetesPort)) {
             line.problem(
                     "--kubernetes-service-node-port: %d is not in the range of node ports, %s"
                             .formatted(kubernetesPort, ports));
         }
-        ServiceSettings.Reconciler reconciler =
-                reconciler(line.text("--endpoint-reconciler-type"), line);
+        ServiceSettings.Reconciler reconciler = reconciler(line);
         int count = line.number("--apiserver-count");
         if (count < 1) {
             line.problem("--apiserver-count must be at least 1");
@@ -65,28 +69,10 @@ final class ServiceOptions {
         return networks.isEmpty() ? STANDARD.networks() : networks;
     }
 
-    private static PortRange nodePorts(String text, CommandLine line) {
-        Optional<PortRange> range = PortRange.parse(text);
-        if (range.isEmpty()) {
-            line.problem(
-                    "--service-node-port-range: '"
-                            + text
-                            + "' is not a range of ports, such as "
-                            + STANDARD.nodePorts());
-        }
-        return range.orElse(STANDARD.nodePorts());
-    }
-
-    private static ServiceSettings.Reconciler reconciler(String text, CommandLine line) {
-        for (ServiceSettings.Reconciler each : ServiceSettings.Reconciler.values()) {
-            if (each.text().equals(text)) {
-                return each;
-            }
-        }
-        line.problem(
-                "--endpoint-reconciler-type: '"
-                        + text
-                        + "' is none of lease, master-count and none");
-        return STANDARD.reconciler();
+    private static ServiceSettings.Reconciler reconciler(CommandLine line) {
+        var all = List.of(ServiceSettings.Reconciler.values());
+        List<String> names = all.stream().map(ServiceSettings.Reconciler::text).toList();
+        String name = FlagChecks.oneOf(line, "--endpoint-reconciler-type", names);
+        return names.contains(name) ? all.get(names.indexOf(name)) : STANDARD.reconciler();
     }
 }

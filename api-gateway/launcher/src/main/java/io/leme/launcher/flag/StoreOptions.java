@@ -43,12 +43,7 @@ final class StoreOptions {
     }
 
     static StorageSettings storage(CommandLine line, HistoryRetention history) {
-        String mediaType = line.text("--storage-media-type");
-        if (!mediaType.equals(JSON) && !mediaType.equals(PROTOBUF)) {
-            line.problem(
-                    "--storage-media-type: %s is neither %s nor %s"
-                            .formatted(mediaType, JSON, PROTOBUF));
-        }
+        String mediaType = FlagChecks.oneOf(line, "--storage-media-type", List.of(JSON, PROTOBUF));
         var settings =
                 new StorageSettings(
                         encryption(line),

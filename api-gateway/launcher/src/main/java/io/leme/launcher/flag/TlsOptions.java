@@ -78,21 +78,14 @@ final class TlsOptions {
     }
 
     private static List<CipherSuite> suites(CommandLine line) {
-        List<String> names = line.list("--tls-cipher-suites");
-        if (names.isEmpty()) {
+        String flag = "--tls-cipher-suites";
+        if (line.list(flag).isEmpty()) {
             return TlsPolicy.STANDARD.tls12();
         }
         Map<CipherSuite.Grade, List<CipherSuite>> byGrade = new EnumMap<>(CipherSuite.Grade.class);
-        for (String name : names) {
-            Optional<CipherSuite> suite = CipherSuite.named(name);
-            if (suite.isEmpty()) {
-                line.problem(
-                        "--tls-cipher-suites: Cipher suite %s not supported or doesn't exist"
-                                .formatted(name));
-            } else {
-                byGrade.computeIfAbsent(suite.get().grade(), _ -> new ArrayList<>())
-                        .add(suite.get());
-            }
+        String unknown = "Cipher suite %s not supported or doesn't exist";
+        for (CipherSuite suite : FlagChecks.each(line, flag, CipherSuite::named, unknown)) {
+            byGrade.computeIfAbsent(suite.grade(), _ -> new ArrayList<>()).add(suite);
         }
         List<CipherSuite> offered = new ArrayList<>();
         byGrade.forEach((grade, suites) -> {
@@ -114,21 +107,20 @@ final class TlsOptions {
     }
 
     private static List<KeyExchange> keyExchanges(CommandLine line) {
-        List<KeyExchange> chosen = new ArrayList<>();
-        for (String id : line.list("--tls-curve-preferences")) {
-            Optional<KeyExchange> known =
-                    Stream.of(KeyExchange.values())
-                            .filter(each -> id.equals(String.valueOf(each.id())))
-                            .findFirst();
-            if (known.isEmpty()) {
-                line.problem(
-                        "--tls-curve-preferences: curve preference " + id + " is not supported");
-            } else if (chosen.contains(known.get())) {
-                line.problem("--tls-curve-preferences: duplicate curve preference " + id);
-            }
-            known.ifPresent(chosen::add);
-        }
+        String flag = "--tls-curve-preferences";
+        List<KeyExchange> chosen =
+                FlagChecks.each(
+                        line, flag, TlsOptions::curve, "curve preference %s is not supported");
+        chosen.stream()
+                .filter(each -> Collections.frequency(chosen, each) > 1)
+                .forEach(each -> line.problem(flag + ": duplicate curve preference " + each.id()));
         return chosen;
+    }
+
+    private static Optional<KeyExchange> curve(String id) {
+        return Stream.of(KeyExchange.values())
+                .filter(each -> id.equals(String.valueOf(each.id())))
+                .findFirst();
     }
 
     static List<SniCertificate> sniCertificates(CommandLine line) {

@@ -5,11 +5,15 @@ import io.leme.gateway.config.ApiSettings.TokenNames;
 import io.leme.gateway.config.TokenKeyFiles;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /// Reads the flags for service account tokens.
 final class TokenOptions {
+
+    static final String VERIFYING = "--service-account-key-file";
+    private static final String SIGNING = "--service-account-signing-key-file";
 
     private TokenOptions() {}
 
@@ -52,22 +56,13 @@ final class TokenOptions {
     }
 
     static Optional<TokenKeyFiles> keys(CommandLine line) {
-        Optional<Path> signing = FlagChecks.file(line, "--service-account-signing-key-file");
-        List<Path> verifying =
-                line.list("--service-account-key-file").stream()
-                        .map(file ->
-                                FlagChecks.file(
-                                        line,
-                                        "--service-account-key-file",
-                                        Optional.of(Path.of(file))))
-                        .flatMap(Optional::stream)
-                        .toList();
+        Optional<Path> signing = FlagChecks.file(line, SIGNING);
+        List<Path> verifying = new ArrayList<>();
+        for (String file : line.list(VERIFYING)) {
+            FlagChecks.file(line, VERIFYING, Optional.of(Path.of(file))).ifPresent(verifying::add);
+        }
         FlagChecks.requireTogether(
-                line,
-                "--service-account-signing-key-file",
-                signing.isPresent(),
-                "--service-account-key-file",
-                !verifying.isEmpty());
+                line, SIGNING, signing.isPresent(), VERIFYING, !verifying.isEmpty());
         return signing.map(key -> new TokenKeyFiles(key, verifying));
     }
 }

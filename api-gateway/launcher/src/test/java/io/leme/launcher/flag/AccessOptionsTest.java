@@ -42,7 +42,7 @@ class AccessOptionsTest {
         assertThatThrownBy(() -> parse(file, flag + "cache-ttl=soon"))
                 .hasMessageContaining("is not a duration");
         assertThatThrownBy(() -> parse(file, flag + "version=v2"))
-                .hasMessageContaining("neither v1 nor v1beta1");
+                .hasMessageContaining("not one of v1, v1beta1");
     }
 
     /// @param first `@` in it stands for a file

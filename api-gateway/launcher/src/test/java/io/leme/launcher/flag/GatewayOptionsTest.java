@@ -94,7 +94,7 @@ class GatewayOptionsTest {
                 "--enable-garbage-collector=false | --enable-garbage-collector is not supported",
                 "--etcd-servers-overrides=events#http://a:1 | is not of the form GROUP/RESOURCE#",
                 "--etcd-servers-overrides=/events#a:1 | is not of the form http[s]://HOST:PORT",
-                "--storage-media-type=application/yaml | application/yaml is neither",
+                "--storage-media-type=application/yaml | application/yaml is not one of",
                 "--event-ttl=-1s | --event-ttl",
                 "--profiling=maybe | --profiling: maybe is neither true nor false",
                 "--unknown=1 | unknown flag --unknown",

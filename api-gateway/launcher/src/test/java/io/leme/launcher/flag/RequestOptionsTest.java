@@ -124,7 +124,7 @@ class RequestOptionsTest {
                     --cors-allowed-origins=example.com | does not pin
                     --cors-allowed-origins=^($ | not a regular expression
                     --external-hostname=https://a.test | is not of the form
-                    --logging-format=xml | neither text nor json
+                    --logging-format=xml | not one of text, json
                     --requestheader-allowed-names=, | empty value
                     --requestheader-uid-headers=X-Uid | lacks X-Remote-Uid
                     """)

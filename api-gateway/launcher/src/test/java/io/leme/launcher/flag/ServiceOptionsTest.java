@@ -45,9 +45,9 @@ class ServiceOptionsTest {
                 "--service-cluster-ip-range=10.0.0.0/31 | at most 30 bits",
                 "--service-cluster-ip-range=fd00::/63 | 64 to 126",
                 "--service-cluster-ip-range=10.0.0.0/24,10.1.0.0/24 | 10.1.0.0/24 is a second",
-                "--service-node-port-range=9-8 | '9-8' is not a range of ports",
+                "--service-node-port-range=9-8 | 9-8 is not a range of ports",
                 "--kubernetes-service-node-port=443 | 443 is not in the range",
-                "--endpoint-reconciler-type=leases | 'leases' is none of",
+                "--endpoint-reconciler-type=leases | leases is not one of",
                 "--apiserver-count=0 | at least 1"
             })
     void aBadValueIsNamedWithItsFlag(String flag, String problem) {
