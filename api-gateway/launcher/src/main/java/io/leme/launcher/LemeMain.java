@@ -10,9 +10,8 @@ import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.EnvCommand;
 import io.leme.launcher.cli.ServerOutput;
 import io.leme.launcher.cli.UpCommand;
-import io.leme.launcher.cli.UpMembership;
 import io.leme.launcher.command.GatewayCommands;
-import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.machine.StartFlags;
 import io.leme.store.base.StoreBudget;
 import java.io.IOException;
@@ -37,8 +36,8 @@ public final class LemeMain {
     }
 
     private static void up(CommandLine line) throws IOException, InterruptedException {
-        StartFlags flags = UpMembership.settle(line);
-        UpSettings.Gateway gateway = flags.settings().gateway();
+        StartFlags flags = UpCommand.settle(line);
+        GatewaySettings gateway = flags.settings().gateway();
         var output = ServerOutput.install(gateway.serving().jsonLog(), gateway.debug());
         LogQueue.install();
         // A new runner, so that a failure is reported in the format of the log.

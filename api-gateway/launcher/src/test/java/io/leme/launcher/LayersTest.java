@@ -99,7 +99,7 @@ final class LayersTest {
                 .resideOutsideOfPackages(
                         "io.leme.common..", "io.leme.launcher.cli", "io.leme.launcher.cluster")
                 .and()
-                .haveNameNotMatching(".*[.](GatewayServer|Terminal|FromOptions)")
+                .haveNameNotMatching(".*[.](GatewayServer|Terminal|UpBackup)")
                 .and()
                 .haveNameNotMatching(".*[.](WaitLimit|SystemTimers|ClockThread|TimeSlice)")
                 .should()

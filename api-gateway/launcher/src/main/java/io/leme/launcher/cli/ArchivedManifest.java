@@ -2,8 +2,6 @@ package io.leme.launcher.cli;
 
 import io.leme.client.LemeClient;
 import io.leme.client.config.Endpoint;
-import io.leme.client.error.ErrorCode;
-import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.maintenance.MemberStatus;
 import io.leme.common.lifecycle.Closer;
@@ -11,16 +9,19 @@ import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.BackupManifest;
-import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.launcher.machine.ClusterStore;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Keeps this machine's [BackupManifest] in the store, encrypted with the key of the archive, so
@@ -47,7 +48,7 @@ final class ArchivedManifest {
     }
 
     /// Makes keys and settings available to `leme backup`, and to an encrypted archive.
-    static void publish(UpSettings settings, UpStore store, Closer closer) throws IOException {
+    static void publish(UpSettings settings, LemeClient client, Closer closer) throws IOException {
         if (settings.inMemory()) {
             return;
         }
@@ -60,22 +61,26 @@ final class ArchivedManifest {
                 || Files.exists(settings.data().backupMarker())) {
             return;
         }
-        var keys = ArchiveKeys.read(settings.data().root().resolve(keyFile));
-        var task =
-                new ArchivedManifest(
-                        settings.data(), new BackupFile(keys), closer.add(store.connect()));
+        Path root = settings.data().root();
+        var backup = new BackupFile(ArchiveKeys.read(root.resolve(keyFile)));
+        var task = new ArchivedManifest(settings.data(), backup, client);
         task.sources.add(settings.data().keys().toFile());
-        flags.files()
-                .values()
-                .forEach(file -> task.sources.add(settings.data().root().resolve(file).toFile()));
-        closer.add(PeriodicTask.start("archived-manifest", ROUND, task::round));
+        flags.files().values().forEach(file -> task.sources.add(root.resolve(file).toFile()));
+        closer.add(ClusterStore.poll("archived-manifest", ROUND, task::round));
     }
 
-    static IOException missing() {
-        return new IOException(
-                "at that time the archive has no keys and settings, which 'leme up "
-                        + KEY_FLAG
-                        + "' adds; with a copy of pki/, use 'leme snapshot restore --up-data-dir'");
+    /// @param values of the keys in a state of the archive
+    static byte[] in(Function<String, Optional<byte[]>> values, BackupFile backup)
+            throws IOException {
+        Optional<byte[]> sealed = values.apply(KEY);
+        if (sealed.isEmpty()) {
+            throw new IOException(
+                    "at that time the archive has no keys and settings, which 'leme up "
+                            + KEY_FLAG
+                            + "' adds; with a copy of pki/, use 'leme snapshot restore"
+                            + " --up-data-dir'");
+        }
+        return backup.open(sealed.get());
     }
 
     /// The times and sizes of a file, or of all in a folder, which show a change without a read.
@@ -87,35 +92,25 @@ final class ArchivedManifest {
     }
 
     private void round() throws IOException {
-        try {
-            // With `--members`, all members have this one machine.
-            List<Endpoint> members = client.maintenance().endpoints();
-            MemberStatus status =
-                    members.size() == 1 ? client.maintenance().status(members.getFirst()) : null;
-            if (status != null && !status.isLeader()) {
-                return;
-            }
-            long term = status == null ? 0 : status.raft().term();
-            List<Long> stamps = sources.stream().flatMap(ArchivedManifest::stamps).toList();
-            if (term == writtenInTerm && stamps.equals(writtenStamps)) {
-                return;
-            }
-            byte[] manifest = BackupManifest.of(data).json();
-            if (term != writtenInTerm || !Arrays.equals(manifest, written)) {
-                var _ =
-                        client.kv()
-                                .put(
-                                        ByteSequence.utf8(KEY),
-                                        ByteSequence.wrap(backup.seal(manifest)));
-                written = manifest;
-                writtenInTerm = term;
-            }
-            writtenStamps = stamps;
-        } catch (StoreException failure) {
-            if (failure.code() == ErrorCode.INVALID_ARGUMENT) {
-                throw failure;
-            }
-            // The member and the gateway report an outage.
+        // With `--members`, all members have this one machine.
+        List<Endpoint> members = client.maintenance().endpoints();
+        MemberStatus status =
+                members.size() == 1 ? client.maintenance().status(members.getFirst()) : null;
+        if (status != null && !status.isLeader()) {
+            return;
         }
+        long term = status == null ? 0 : status.raft().term();
+        List<Long> stamps = sources.stream().flatMap(ArchivedManifest::stamps).toList();
+        if (term == writtenInTerm && stamps.equals(writtenStamps)) {
+            return;
+        }
+        byte[] manifest = BackupManifest.of(data).json();
+        if (term != writtenInTerm || !Arrays.equals(manifest, written)) {
+            var sealed = ByteSequence.wrap(backup.seal(manifest));
+            var _ = client.kv().put(ByteSequence.utf8(KEY), sealed);
+            written = manifest;
+            writtenInTerm = term;
+        }
+        writtenStamps = stamps;
     }
 }

@@ -1,6 +1,5 @@
 package io.leme.launcher.cli;
 
-import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.LogQueue;
 import io.leme.gateway.server.StartupException;
@@ -19,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -48,19 +46,20 @@ public final class EmbeddedStore {
     /// existing data may take long.
     ///
     /// @param peers the peer URLs of the other members
-    public static StoreServer start(UpSettings settings, UpCertificates keys, List<String> peers)
+    /// @param closer receives the store, also if it does not become ready
+    public static StoreServer start(UpSettings settings, List<String> peers, Closer closer)
             throws IOException, InterruptedException {
         try {
-            return open(settings, flags(settings, keys, peers), EmbeddedStore::halt);
+            return open(settings, flags(settings, peers), EmbeddedStore::halt, closer);
         } catch (InvalidSettingsException e) {
             throw new StartupException(String.join("; ", e.problems()), e);
         }
     }
 
     /// @throws StartupException if the store would refuse its flags
-    static void check(UpSettings settings, UpCertificates keys) {
+    static void check(UpSettings settings) {
         try {
-            var _ = StoreSettings.parse(flags(settings, keys, List.of()), Map.of());
+            var _ = StoreSettings.parse(flags(settings, List.of()), Map.of());
         } catch (InvalidSettingsException e) {
             throw new StartupException(String.join("; ", e.problems()), e);
         }
@@ -77,21 +76,21 @@ public final class EmbeddedStore {
 
     /// A second store in this process. Its failure interrupts the calling thread, and does not end
     /// the process.
-    static StoreServer startTemporary(UpSettings settings, UpCertificates keys)
+    static StoreServer startTemporary(UpSettings settings, Closer closer)
             throws IOException, InterruptedException {
-        List<String> flags = flags(settings, keys, List.of());
+        List<String> flags = flags(settings, List.of());
         // Ratis tells the members of one process apart by their ids, which come from the token.
         flags.add("--initial-cluster-token=" + UUID.randomUUID());
         Thread owner = Thread.currentThread();
-        return open(settings, flags, (_, _) -> owner.interrupt());
+        return open(settings, flags, (_, _) -> owner.interrupt(), closer);
     }
 
     private static StoreServer open(
-            UpSettings settings, List<String> ownFlags, FatalErrorHandler halt)
+            UpSettings settings, List<String> flags, FatalErrorHandler halt, Closer closer)
             throws IOException, InterruptedException {
-        List<String> flags = new ArrayList<>(ownFlags);
         if (settings.follows()) {
-            Duration retention = settings.gateway().history().time().orElse(Duration.ZERO);
+            Duration retention =
+                    settings.gateway().storage().history().time().orElse(Duration.ZERO);
             flags.add("--follow-view");
             flags.add("--auto-compaction-retention=" + retention.toMillis() + "ms");
         }
@@ -105,22 +104,17 @@ public final class EmbeddedStore {
         if (settings.from().isPresent()) {
             importBackup(settings.from().get(), settings.data(), storeSettings);
         }
-        StoreServer store = StoreServer.start(storeSettings, halt);
+        StoreServer store = closer.add(StoreServer.start(storeSettings, halt));
+        var moved = new Move(settings.data()).finish(store::move);
         try {
-            var moved = new Move(settings.data()).finish(store::move);
             CompletableFuture.anyOf(moved.thenCompose(_ -> store.ready()), store.removed()).get();
-            if (store.removed().isDone()) {
-                store.close();
-                throw new StartupException(REMOVED);
-            }
-            return store;
         } catch (ExecutionException e) {
-            store.close();
             throw new StartupException("the store did not become ready: " + e.getMessage(), e);
-        } catch (InterruptedException | IOException e) {
-            store.close();
-            throw e;
         }
+        if (store.removed().isDone()) {
+            throw new StartupException(REMOVED);
+        }
+        return store;
     }
 
     /// The marker comes first, so that no later start takes the copy for a cluster of its own.
@@ -149,29 +143,14 @@ public final class EmbeddedStore {
         }
     }
 
-    /// Renews the leases that the store has now, so that the events of a backup don't expire.
-    static void keepLeases(StoreServer store, Closer closer) {
-        LemeClient client =
-                closer.add(
-                        LemeClient.builder()
-                                .endpoints(store.openInProcess(UpCertificates.GATEWAY_NAME))
-                                .build());
-        for (long id : client.leases().leases()) {
-            closer.add(
-                    client.leases()
-                            .keepAlive(id, cause -> LOG.debug("Lease {} has ended", id, cause)));
-        }
-    }
-
-    private static List<String> flags(
-            UpSettings settings, UpCertificates keys, List<String> peers) {
+    private static List<String> flags(UpSettings settings, List<String> peers) {
         MachineSettings machine = settings.machine();
         String peerUrl = settings.advertisedUrl(settings.peerPort());
         var cluster = new StringBuilder(machine.name() + "=" + peerUrl);
         for (int i = 0; i < peers.size(); i++) {
             cluster.append(",peer_").append(i).append('=').append(peers.get(i));
         }
-        List<String> flags = MemberFlags.of(settings, keys);
+        List<String> flags = MemberFlags.of(settings);
         Collections.addAll(
                 flags,
                 "--name=" + machine.name(),

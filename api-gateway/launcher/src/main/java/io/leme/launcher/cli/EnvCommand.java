@@ -6,7 +6,6 @@ import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.Map;
 
 /// `leme env`: prints shell settings that make `kubectl`, `etcdctl` and `curl` reach a running
@@ -26,11 +25,10 @@ public record EnvCommand(PrintStream out, Map<String, String> environment)
             line.problem("--namespace", "is not the name of a namespace");
         }
         UpEndpoints endpoints = UpEndpoints.read(data);
-        Path keys = data.keys();
-        var admin = new IdentityFiles(keys.resolve("admin.crt"), keys.resolve("admin.key"));
+        IdentityFiles admin = data.identity("admin");
         export("KUBECONFIG", data.kubeconfig());
         export("ETCDCTL_ENDPOINTS", forKeys ? endpoints.gateway() : endpoints.store());
-        export("ETCDCTL_CACERT", keys.resolve("ca.crt"));
+        export("ETCDCTL_CACERT", data.authority());
         export("ETCDCTL_CERT", admin.certificate());
         export("ETCDCTL_KEY", admin.key());
         export("LEME_URL", endpoints.gateway());

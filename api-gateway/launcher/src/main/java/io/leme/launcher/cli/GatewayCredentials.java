@@ -5,11 +5,10 @@ import io.leme.common.x509.ParsedCertificate;
 import io.leme.gateway.config.SniCertificate;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.kind.network.ServiceNetwork;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.machine.DirectoryLock;
 import io.leme.machinery.meta.format.IpNetwork;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
@@ -17,9 +16,7 @@ import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.security.cert.CertificateException;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,22 +26,12 @@ import org.slf4j.LoggerFactory;
 
 /// The keys and certificates of `leme gateway`: those that were configured, and generated ones for
 /// the rest. If nothing is missing, the data directory is not used.
-final class GatewayCredentials {
+///
+/// @param generated empty if nothing is missing
+/// @param proxy the generated keys of the front proxy
+record GatewayCredentials(
+        GatewaySettings settings, Optional<PkiDirectory> generated, Optional<PkiDirectory> proxy) {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayCredentials.class);
-    private static final String MASTERS = "system:masters";
-
-    private final GatewaySettings settings;
-    private final Optional<PkiDirectory> generated;
-    private final Optional<FrontProxyKeys> proxy;
-
-    private GatewayCredentials(
-            GatewaySettings settings,
-            Optional<PkiDirectory> generated,
-            Optional<FrontProxyKeys> proxy) {
-        this.settings = settings;
-        this.generated = generated;
-        this.proxy = proxy;
-    }
 
     /// @param closer receives the lock of the data directory
     static GatewayCredentials prepare(GatewaySettings settings, Closer closer) throws IOException {
@@ -56,14 +43,12 @@ final class GatewayCredentials {
             return new GatewayCredentials(settings, Optional.empty(), Optional.empty());
         }
         Path root = settings.dataDirectory();
-        AtomicFiles.createFolder(root);
         closer.add(DirectoryLock.acquire(root.resolve("lock")));
-        PkiDirectory keys =
-                PkiDirectory.open(root.resolve("pki"), Clock.systemUTC(), new SecureRandom());
-        Optional<FrontProxyKeys> proxy =
+        PkiDirectory keys = UpCertificates.open(root.resolve("pki"));
+        Optional<PkiDirectory> proxy =
                 settings.frontProxy().isPresent()
                         ? Optional.empty()
-                        : Optional.of(FrontProxyKeys.in(root.resolve("pki")));
+                        : Optional.of(UpCertificates.open(root.resolve("pki/front-proxy")));
         return new GatewayCredentials(settings, Optional.of(keys), proxy);
     }
 
@@ -88,20 +73,12 @@ final class GatewayCredentials {
 
     /// The names of this machine, and those by which pods reach the service `kubernetes`.
     private List<String> serverNames() {
-        List<IpNetwork> services = settings.api().services().networks();
-        List<String> names =
-                new ArrayList<>(
-                        UpCertificates.withServiceNames(
-                                UpCertificates.hosts(settings.host()), services));
-
+        List<String> names = new ArrayList<>(UpCertificates.hosts(settings.host()));
+        names.addAll(UpCertificates.serviceNames(settings.api().services().networks()));
         settings.api().advertisedAddress().ifPresent(names::add);
         names.addAll(advertised().names());
         names.addAll(settings.alternativeNames());
         return names.stream().distinct().toList();
-    }
-
-    private static String serviceAddress(IpNetwork network) {
-        return new ServiceNetwork(network).first().address().getHostAddress();
     }
 
     private AdvertisedAddress advertised() {
@@ -129,7 +106,8 @@ final class GatewayCredentials {
         advertised().externalName().ifPresent(names::add);
         advertised()
                 .host(services.address().family())
-                .ifPresent(host -> names.addAll(List.of(host, serviceAddress(services))));
+                .ifPresent(host ->
+                        names.addAll(List.of(host, UpCertificates.serviceAddress(services))));
         names.removeIf(validFor(configured));
         for (SniCertificate each : settings.serving().connections().sniCertificates()) {
             names.removeIf(validFor(each.files()));
@@ -155,7 +133,7 @@ final class GatewayCredentials {
                 settings.tokens(),
                 settings.tokenKeys().orElseGet(this::generateTokenKeys),
                 settings.identity().isPresent() ? Optional.empty() : authority,
-                settings.frontProxy().or(() -> proxy.map(FrontProxyKeys::settings)));
+                settings.frontProxy().or(() -> proxy.map(UpCertificates::frontProxy)));
     }
 
     private TokenKeyFiles generateTokenKeys() {
@@ -177,12 +155,13 @@ final class GatewayCredentials {
     /// @param address of the gateway, for the kubeconfig
     synchronized void renew(String address) throws IOException {
         generated.ifPresent(PkiDirectory::renew);
-        proxy.ifPresent(FrontProxyKeys::renew);
+        proxy.ifPresent(PkiDirectory::renew);
         Optional<Path> kubeconfig = kubeconfig();
         if (kubeconfig.isPresent()) {
-            var admin = CertificateProfile.person(UpCertificates.ADMIN_NAME, MASTERS);
-            new Kubeconfig(address, keys().authorityCertificate(), keys().identity("admin", admin))
-                    .writeTo(kubeconfig.get());
+            var admin =
+                    CertificateProfile.person(UpCertificates.ADMIN_NAME, UpCertificates.MASTERS);
+            new Kubeconfig(address, Optional.empty(), keys().authorityCertificate())
+                    .writeTo(kubeconfig.get(), keys().identity("admin", admin), Optional.empty());
         }
     }
 

@@ -9,7 +9,6 @@ import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.gateway.server.GatewayServer;
-import io.leme.store.StoreServer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -37,12 +36,9 @@ final class GatewayRestarter implements AutoCloseable {
     private volatile boolean closed;
 
     /// @param gateway is open, and does not serve yet
-    GatewayRestarter(GatewayServer gateway, StoreServer store) {
+    GatewayRestarter(GatewayServer gateway, LemeClient client) {
         this.gateway = gateway;
-        this.client =
-                LemeClient.builder()
-                        .endpoints(store.openInProcess(UpCertificates.GATEWAY_NAME))
-                        .build();
+        this.client = client;
     }
 
     /// Returns when the first gateway is ready.
@@ -92,7 +88,7 @@ final class GatewayRestarter implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         closed = true;
-        try (client) {
+        try {
             Thread running = thread;
             if (running != null) {
                 running.interrupt();

@@ -4,22 +4,20 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
-import ch.qos.logback.core.Appender;
+import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.OutputStreamAppender;
-import ch.qos.logback.core.encoder.EncoderBase;
 import ch.qos.logback.core.encoder.JsonEscapeUtil;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /// The log in the JSON format of Kubernetes: one object a line, with `ts`, `caller` and `msg`. An
 /// error has `err` if it has a cause, and everything else has its verbosity in `v`.
-final class JsonLog extends EncoderBase<ILoggingEvent> {
+final class JsonLog extends LayoutBase<ILoggingEvent> {
     private static final int MAX_LINE_BYTES = 16 * 1024;
 
     /// The verbosity from which `--v` turns the level DEBUG on.
@@ -27,15 +25,16 @@ final class JsonLog extends EncoderBase<ILoggingEvent> {
 
     /// Writes the log of a context in this format from now on.
     static void install(LoggerContext context, OutputStream target) {
+        var encoder = new LayoutWrappingEncoder<ILoggingEvent>();
+        encoder.setCharset(StandardCharsets.UTF_8);
+        encoder.setLayout(new JsonLog());
         var appender = new OutputStreamAppender<ILoggingEvent>();
         appender.setContext(context);
-        appender.setEncoder(new JsonLog());
+        appender.setEncoder(encoder);
         appender.setOutputStream(target);
         appender.start();
         ch.qos.logback.classic.Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        List<Appender<ILoggingEvent>> previous = new ArrayList<>();
-        root.iteratorForAppenders().forEachRemaining(previous::add);
-        previous.forEach(root::detachAppender);
+        root.detachAndStopAllAppenders();
         root.addAppender(appender);
     }
 
@@ -61,7 +60,7 @@ final class JsonLog extends EncoderBase<ILoggingEvent> {
     }
 
     @Override
-    public byte[] encode(ILoggingEvent event) {
+    public String doLayout(ILoggingEvent event) {
         var json = new StringBuilder("{\"ts\":").append(event.getTimeStamp());
         StackTraceElement[] callers = event.getCallerData();
         if (callers.length > 0) {
@@ -75,7 +74,7 @@ final class JsonLog extends EncoderBase<ILoggingEvent> {
         if (event.getThrowableProxy() != null) {
             add(json, "err", ThrowableProxyUtil.asString(event.getThrowableProxy()).strip());
         }
-        return json.append("}\n").toString().getBytes(StandardCharsets.UTF_8);
+        return json.append("}\n").toString();
     }
 
     private static void add(StringBuilder json, String name, String value) {
@@ -84,15 +83,5 @@ final class JsonLog extends EncoderBase<ILoggingEvent> {
                 .append("\":\"")
                 .append(JsonEscapeUtil.jsonEscapeString(value))
                 .append('"');
-    }
-
-    @Override
-    public byte[] headerBytes() {
-        return new byte[0];
-    }
-
-    @Override
-    public byte[] footerBytes() {
-        return new byte[0];
     }
 }

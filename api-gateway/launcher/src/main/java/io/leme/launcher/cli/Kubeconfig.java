@@ -15,45 +15,30 @@ import java.util.Optional;
 /// The kubeconfig of `kubectl` and other clients. Certificates and key are embedded, so the file
 /// can be moved, and has to be protected like the key.
 ///
-/// @param token identifies the user instead of the certificate
 /// @param serverName for which the server is asked in place of its host
-record Kubeconfig(
-        String server,
-        Optional<String> serverName,
-        Path authority,
-        IdentityFiles user,
-        Optional<AdminToken> token) {
-    Kubeconfig(String server, Path authority, IdentityFiles user) {
-        this(server, Optional.empty(), authority, user, Optional.empty());
-    }
-
-    /// Writes the file if its content has changed.
-    void writeTo(Path file) throws IOException {
-        String text = text(server, serverName, authority, UpCertificates.ADMIN_NAME, credentials());
+record Kubeconfig(String server, Optional<String> serverName, Path authority) {
+    /// Writes the administrator's file if its content has changed.
+    ///
+    /// @param token identifies the user instead of the certificate
+    void writeTo(Path file, IdentityFiles admin, Optional<String> token) throws IOException {
+        String credentials =
+                token.isPresent()
+                        ? "token: " + token.get()
+                        : certified(pem(admin.certificate()), pem(admin.key()));
+        String text = text(UpCertificates.ADMIN_NAME, credentials);
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
             AtomicFiles.writeSecret(file, text);
         }
     }
 
     /// The text for another user than the administrator.
-    static String ofUser(
-            String server, Optional<String> serverName, Path authority, String name, Identity user)
-            throws IOException {
+    String ofUser(String name, Identity user) throws IOException {
         return text(
-                server,
-                serverName,
-                authority,
                 "'" + name.replace("'", "''") + "'",
                 certified(PemFiles.text(user.certificate()), PemFiles.text(user.key())));
     }
 
-    private static String text(
-            String server,
-            Optional<String> serverName,
-            Path authority,
-            String name,
-            String credentials)
-            throws IOException {
+    private String text(String name, String credentials) throws IOException {
         return """
         apiVersion: v1
         kind: Config
@@ -75,18 +60,14 @@ record Kubeconfig(
         """
                 .formatted(
                         server + serverName.map("\n    tls-server-name: "::concat).orElse(""),
-                        base64(Files.readString(authority, ISO_8859_1)),
+                        base64(pem(authority)),
                         name,
                         credentials.indent(4).stripTrailing(),
                         name);
     }
 
-    private String credentials() throws IOException {
-        return token.isPresent()
-                ? "token: " + token.get().value()
-                : certified(
-                        Files.readString(user.certificate(), ISO_8859_1),
-                        Files.readString(user.key(), ISO_8859_1));
+    private static String pem(Path file) throws IOException {
+        return Files.readString(file, ISO_8859_1);
     }
 
     private static String certified(String certificate, String key) {

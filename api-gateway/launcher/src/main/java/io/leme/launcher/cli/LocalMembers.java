@@ -1,9 +1,9 @@
 package io.leme.launcher.cli;
 
-import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.PortCheck;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.store.storage.files.LogDirectory;
 import java.io.IOException;
@@ -93,10 +93,10 @@ final class LocalMembers implements AutoCloseable {
         }
     }
 
-    LocalMembers(UpSettings settings, UpCertificates keys, int count) throws IOException {
+    LocalMembers(UpSettings settings, int count) throws IOException {
         Path folder = settings.data().members();
         Collections.addAll(
-                taken, settings.gatewayPort(), settings.clientPort(), settings.peerPort());
+                taken, settings.gateway().port(), settings.clientPort(), settings.peerPort());
         List<Integer> peerPorts = savedPorts(settings.data());
         if (peerPorts.isEmpty()) {
             peerPorts = ports(LOOPBACK, settings.peerPort(), count);
@@ -114,7 +114,7 @@ final class LocalMembers implements AutoCloseable {
                         .mapToObj(i -> name(i) + "=" + peerUrls.get(i))
                         .collect(Collectors.joining(","));
         for (int i = 0; i < count; i++) {
-            List<String> flags = MemberFlags.of(settings, keys);
+            List<String> flags = MemberFlags.of(settings);
             Collections.addAll(
                     flags,
                     "--name=" + name(i),
@@ -126,7 +126,7 @@ final class LocalMembers implements AutoCloseable {
                     "--initial-advertise-peer-urls=" + peerUrls.get(i),
                     "--initial-cluster=" + cluster);
             members.add(new MemberProcess(name(i), folder, flags));
-            clientUrls.add(AdvertisedAddress.url(settings.host(), clientPorts.get(i)));
+            clientUrls.add(settings.localUrl(clientPorts.get(i)));
         }
     }
 

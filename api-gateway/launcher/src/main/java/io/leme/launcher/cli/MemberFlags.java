@@ -1,5 +1,6 @@
 package io.leme.launcher.cli;
 
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,19 +12,20 @@ final class MemberFlags {
     private MemberFlags() {}
 
     /// @return a list to which the caller adds name, directory and URLs
-    static List<String> of(UpSettings settings, UpCertificates keys) {
+    static List<String> of(UpSettings settings) {
+        UpDataDirectory data = settings.data();
         List<String> flags = new ArrayList<>();
         Collections.addAll(
                 flags,
                 "--initial-cluster-token=leme-up",
                 "--max-storage-format=" + settings.maxStorageFormat(),
-                "--cert-file=" + keys.server().certificate(),
-                "--key-file=" + keys.server().key(),
-                "--trusted-ca-file=" + keys.authority(),
+                "--cert-file=" + data.identity("server").certificate(),
+                "--key-file=" + data.identity("server").key(),
+                "--trusted-ca-file=" + data.authority(),
                 "--client-cert-auth=true",
-                "--peer-cert-file=" + keys.peer().certificate(),
-                "--peer-key-file=" + keys.peer().key(),
-                "--peer-trusted-ca-file=" + keys.authority(),
+                "--peer-cert-file=" + data.identity("peer").certificate(),
+                "--peer-key-file=" + data.identity("peer").key(),
+                "--peer-trusted-ca-file=" + data.authority(),
                 "--peer-client-cert-auth=true",
                 "--peer-cert-allowed-cn=" + UpCertificates.PEER_NAME,
                 "--writer-identity=" + UpCertificates.GATEWAY_NAME,

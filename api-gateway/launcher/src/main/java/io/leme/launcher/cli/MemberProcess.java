@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.machinery.workqueue.Backoff;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /// this process, so it ends with this one, also after SIGKILL.
 final class MemberProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MemberProcess.class);
-    private static final Duration FIRST_PAUSE = Duration.ofSeconds(5);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(80);
+    private static final Backoff PAUSES =
+            new Backoff(Duration.ofSeconds(5), Duration.ofSeconds(80));
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final long MAX_LOG_BYTES = 16 << 20;
 
@@ -34,7 +34,7 @@ final class MemberProcess {
     private final CompletableFuture<Optional<String>> firstStart = new CompletableFuture<>();
     private Optional<Process> process = Optional.empty();
     private volatile boolean stopping;
-    private Duration pause = FIRST_PAUSE;
+    private int failures;
 
     MemberProcess(String name, Path folder, List<String> flags) {
         this.name = name;
@@ -84,12 +84,12 @@ final class MemberProcess {
         try {
             while (!stopping) {
                 String end = runOnce();
+                Duration pause = PAUSES.after(++failures);
                 if (!stopping) {
                     LOG.warn("Member {} {}; it starts again in {} s", name, end, pause.toSeconds());
                 }
                 firstStart.complete(Optional.of("member " + name + " " + end));
                 Thread.sleep(pause);
-                pause = Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -130,7 +130,7 @@ final class MemberProcess {
 
     private void record(String line) {
         if (line.endsWith("ready to serve client requests")) {
-            pause = FIRST_PAUSE;
+            failures = 0;
             if (!firstStart.complete(Optional.empty())) {
                 LOG.info("Member {} serves again", name);
             }

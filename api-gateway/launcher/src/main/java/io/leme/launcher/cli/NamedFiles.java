@@ -11,10 +11,7 @@ import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.IdentityProviders;
-import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.OpenIdSettings;
-import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.WebhookSettings;
@@ -50,51 +47,37 @@ public final class NamedFiles {
     ///
     /// @throws StartupException with the file, the line if there is one, and the cause
     public static void check(GatewaySettings settings) {
-        try {
-            checkTokens(settings.tokens());
-            checkStore(settings.store());
-            settings.identity().ifPresent(NamedFiles::checkPair);
-            checkCertificates(
-                    settings.serving(),
-                    settings.clientAuthority(),
-                    settings.kubelets(),
-                    settings.frontProxy());
-            settings.tokenKeys().ifPresent(NamedFiles::checkTokenKeys);
-            checkApi(settings.api(), settings.storage(), settings.audit());
-        } catch (PkiException | ConfigFileException e) {
-            throw new StartupException(String.valueOf(e.getMessage()), e);
-        }
+        check(settings, () -> checkStore(settings.store()));
     }
 
     /// The same for `leme up`.
     public static void check(UpSettings settings) {
-        UpSettings.Gateway gateway = settings.gateway();
+        check(
+                settings.gateway(),
+                () -> {
+                    for (String generated : List.of("ca.crt", UpKeys.SIGNER + "/ca.crt")) {
+                        Path authority = settings.data().keys().resolve(generated);
+                        requireDisjoint(Optional.of(authority), settings.gateway().frontProxy());
+                    }
+                    read(settings.verifyingKeys(), CredentialFiles::verifyingKeys);
+                });
+    }
+
+    private static void check(GatewaySettings settings, Runnable ofCommand) {
         try {
             checkTokens(settings.tokens());
-            checkCertificates(
-                    gateway.serving(),
-                    gateway.clientAuthority(),
-                    gateway.kubelets(),
-                    gateway.frontProxy());
-            for (String generated : List.of("ca.crt", SignerKeys.FOLDER + "/ca.crt")) {
-                requireDisjoint(
-                        Optional.of(settings.data().keys().resolve(generated)),
-                        gateway.frontProxy());
-            }
-            read(gateway.verifyingKeys(), CredentialFiles::verifyingKeys);
-            checkApi(gateway.api(), gateway.storage(), gateway.audit());
+            ofCommand.run();
+            checkCertificates(settings);
+            settings.tokenKeys().ifPresent(NamedFiles::checkTokenKeys);
+            read(settings.storage().encryption().file(), EncryptionFile::read);
+            EgressSelector egress = egress(settings.api());
+            checkAudit(settings.audit(), egress);
+            checkAdmission(settings.api());
+            checkProviders(settings.api(), egress);
+            checkAuthorization(settings.api().authorization(), egress);
         } catch (PkiException | ConfigFileException e) {
             throw new StartupException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private static void checkApi(ApiSettings api, StorageSettings storage, AuditSettings audit) {
-        read(storage.encryption().file(), EncryptionFile::read);
-        EgressSelector egress = egress(api);
-        checkAudit(audit, egress);
-        checkAdmission(api);
-        checkProviders(api, egress);
-        checkAuthorization(api.authorization(), egress);
     }
 
     /// Checks the file of `--token-auth-file`.
@@ -136,18 +119,16 @@ public final class NamedFiles {
         }
     }
 
-    private static void checkCertificates(
-            ServingSettings serving,
-            Optional<Path> clients,
-            KubeletSettings kubelets,
-            Optional<FrontProxySettings> proxy) {
-        serving.connections().sniCertificates().forEach(each -> checkPair(each.files()));
-        read(clients, PemFiles::certificates);
-        kubelets.identity().map(Supplier::get).ifPresent(NamedFiles::checkPair);
-        read(kubelets.authority(), PemFiles::certificates);
+    private static void checkCertificates(GatewaySettings settings) {
+        settings.identity().ifPresent(NamedFiles::checkPair);
+        settings.serving().connections().sniCertificates().forEach(each -> checkPair(each.files()));
+        read(settings.clientAuthority(), PemFiles::certificates);
+        settings.kubelets().identity().map(Supplier::get).ifPresent(NamedFiles::checkPair);
+        read(settings.kubelets().authority(), PemFiles::certificates);
+        Optional<FrontProxySettings> proxy = settings.frontProxy();
         proxy.flatMap(FrontProxySettings::clientIdentity).ifPresent(NamedFiles::checkPair);
         read(proxy.map(FrontProxySettings::authority), PemFiles::certificates);
-        requireDisjoint(clients, proxy);
+        requireDisjoint(settings.clientAuthority(), proxy);
     }
 
     private static void requireDisjoint(
@@ -175,7 +156,7 @@ public final class NamedFiles {
     private static void checkPair(IdentityFiles files) {
         if (Files.isRegularFile(files.certificate())
                 && Files.isRegularFile(files.key())
-                && !new IdentityFiles(files.certificate(), files.key()).read().isPair()) {
+                && !files.read().isPair()) {
             throw new PkiException(files.key() + " does not belong to " + files.certificate());
         }
     }

@@ -8,8 +8,6 @@ import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.MachineContext;
-import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.store.MemoryDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,11 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// Checks settings before a machine depends on them.
-///
-/// @param keys of this machine
-record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
+final class SettingsTrial implements MachineContext.Checks {
     private static final long MAX_SECONDS = 45;
-    private static final String AUDIT_LOG = "--audit-log-path";
+    private static final String AUDIT_LOG = ScratchCluster.AUDIT_LOG;
 
     /// The flags that would reach beyond the trial, or need more than one member.
     private static final String LEFT_OUT =
@@ -35,7 +31,7 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
     @Override
     public void check(UpSettings settings) {
         NamedFiles.check(settings);
-        EmbeddedStore.check(settings, keys);
+        EmbeddedStore.check(settings);
         for (String log : settings.machine().flags().shared().getOrDefault(AUDIT_LOG, List.of())) {
             Path existing = Path.of(log).toAbsolutePath();
             while (Files.notExists(existing)) {
@@ -86,33 +82,8 @@ record SettingsTrial(UpCertificates keys) implements MachineContext.Checks {
 
     private static boolean run(CommandLine line) throws IOException, InterruptedException {
         try (var closer = new Closer()) {
-            Path directory = closer.add(MemoryDirectory.create()).data();
-            line.forget("--data-dir");
-            line.assume("--data-dir", List.of(directory.toString()));
-            if (line.isGiven(AUDIT_LOG)) {
-                line.forget(AUDIT_LOG);
-                line.assume(AUDIT_LOG, List.of(directory.resolve("audit.log").toString()));
-            }
-            for (String port : List.of("--secure-port", "--client-port", "--peer-port")) {
-                line.assume(port, List.of("0"));
-            }
-            UpSettings settings = UpSettings.of(line);
-            var generated = new UpKeys(settings, /* hasToken= */ true);
-            UpCertificates own = generated.certificates();
-            var store =
-                    UpStore.of(
-                            closer.add(EmbeddedStore.startTemporary(settings, own)), settings, own);
-            var schemas = GatewayServer.schemas();
-            GatewayServer gateway =
-                    closer.add(GatewayServer.open(generated.gateway(store), schemas));
-            gateway.serve();
-            String server = "https://127.0.0.1:" + gateway.address().getPort();
-            new WarmUpClient(
-                            server,
-                            generated.serverName().orElse(""),
-                            generated.folder(),
-                            own.admin(),
-                            new ProtobufWriter(schemas.builtIn()))
+            ScratchCluster.start(line, GatewayServer.schemas(), closer)
+                    .administrator()
                     .create(WarmUpClient.NAMESPACE + "configmaps", largeObject());
             return true;
         }

@@ -1,12 +1,10 @@
 package io.leme.launcher.cli;
 
+import static io.leme.client.kv.ByteSequence.utf8;
+
 import io.leme.client.LemeClient;
-import io.leme.client.config.TlsMaterial;
 import io.leme.client.error.StoreException;
-import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.Operation;
-import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.Txn;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.maintenance.MemberStatus;
@@ -15,21 +13,16 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.BackupManifest;
+import io.leme.launcher.machine.ClusterStore;
+import io.leme.launcher.machine.PeerPorts;
 import io.leme.launcher.machine.RoundBackoff;
 import io.leme.machinery.pki.AtomicFiles;
-import io.leme.machinery.pki.ClientTls;
-import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.server.RestoreRecord;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -51,11 +44,9 @@ import org.slf4j.LoggerFactory;
 /// release does, the later cluster stops instead.
 final class SplitGuard {
     private static final Logger LOG = LoggerFactory.getLogger(SplitGuard.class);
-    private static final ByteSequence RECORD = ByteSequence.utf8(RestoreRecord.KEY);
-    private static final ByteSequence SUCCESSOR = ByteSequence.utf8("leme/cluster/successor");
+    private static final String SUCCESSOR = "leme/cluster/successor";
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    private static final int CONNECT_MILLIS = 2000;
     private static final int MAX_ROUNDS_BESIDE_RIVAL = 10;
 
     private final UpSettings settings;
@@ -78,10 +69,7 @@ final class SplitGuard {
         this.settings = settings;
         this.data = settings.data();
         List<String> known = RestoreRecord.knownUrls(data.root());
-        boolean forced =
-                settings.machine().forced()
-                        && Files.notExists(data.store().resolve("force-new-cluster.done"));
-        this.abandoned = forced ? known : List.of();
+        this.abandoned = settings.forcesNewCluster() ? known : List.of();
         if (!identify()) {
             return;
         }
@@ -130,46 +118,39 @@ final class SplitGuard {
     /// Goes on looking for rivals. Has to be called before the gateway serves.
     ///
     /// @param stop ends the process with this reason
-    void watch(UpStore store, Closer closer, Consumer<String> stop) throws IOException {
+    void watch(ClusterStore store, Closer closer, Consumer<String> stop) throws IOException {
         if (!settings.api().activity().writable()
                 || !identify()
                 || (settings.machine().address().isEmpty() && own.equals(RestoreRecord.NONE))) {
             return;
         }
-        LemeClient client = closer.add(store.connect());
         if (abandoned.size() > 1) {
             own =
-                    record(client, /* serializable= */ true)
+                    record(store, /* serializable= */ true)
                             .next(clusterId, false, data.root(), abandoned);
             own.saveIn(data.root());
         }
-        shareRecord(client);
+        shareRecord(store);
         if (own.rehearsal()) {
             return;
         }
-        Optional<Rival> successor = successor(client);
+        Optional<Rival> successor = successor(store);
         if (successor.isPresent()) {
             throw new StartupException(yieldTo(successor.get()));
         }
-        closer.add(PeriodicTask.start("split-guard", ROUND, () -> round(client).ifPresent(stop)));
+        closer.add(ClusterStore.poll("split-guard", ROUND, () -> round(store).ifPresent(stop)));
     }
 
     /// The first start of a new history puts its record into the store, and later machines copy it.
-    private void shareRecord(LemeClient client) throws IOException {
-
-        RestoreRecord stored = record(client, /* serializable= */ true);
+    private void shareRecord(ClusterStore store) throws IOException {
+        RestoreRecord stored = record(store, /* serializable= */ true);
         if (own.epochMillis() > stored.epochMillis()) {
             try {
                 if (stored.clusterId() != clusterId && abandoned.isEmpty()) {
-                    BackupManifest.endInvitations(client);
+                    BackupManifest.endInvitations(store);
                 }
-                var _ =
-                        client.kv()
-                                .txn(
-                                        Txn.of(
-                                                Operation.put(
-                                                        RECORD, ByteSequence.utf8(own.text())),
-                                                Operation.delete(SUCCESSOR)));
+                var put = Operation.put(utf8(RestoreRecord.KEY), utf8(own.text()));
+                var _ = store.client().kv().txn(Txn.of(put, Operation.delete(utf8(SUCCESSOR))));
             } catch (StoreException refused) {
                 // An alarm refuses writes, and only a running member can clear it.
                 LOG.debug("The next round has to record the restore", refused);
@@ -181,48 +162,41 @@ final class SplitGuard {
     }
 
     /// Looks for rivals once. Returns the reason to stop, if there is one.
-    private Optional<String> round(LemeClient client) throws IOException {
-        try {
-            shareRecord(client);
-            Optional<Rival> successor = successor(client);
-            if (successor.isPresent()) {
-                return Optional.of(yieldTo(successor.get()));
+    private Optional<String> round(ClusterStore store) throws IOException {
+        shareRecord(store);
+        Optional<Rival> successor = successor(store);
+        if (successor.isPresent()) {
+            return Optional.of(yieldTo(successor.get()));
+        }
+        if (own.formerUrls().isEmpty() || !probes.isDue()) {
+            return Optional.empty();
+        }
+        List<String> members =
+                store.client().maintenance().members(/* linearizable= */ false).stream()
+                        .flatMap(each -> each.clientUrls().stream())
+                        .toList();
+        Optional<Rival> rival =
+                rivalAmong(own.formerUrls().stream().filter(url -> !members.contains(url)));
+        roundsBesideRival = rival.isEmpty() ? 0 : roundsBesideRival + 1;
+        if (rival.isPresent()) {
+            probes.reset();
+            if (isLater(rival.get()) || roundsBesideRival > MAX_ROUNDS_BESIDE_RIVAL) {
+                return Optional.of(yieldTo(rival.get()));
             }
-            if (own.formerUrls().isEmpty() || !probes.isDue()) {
-                return Optional.empty();
+            LOG.warn("The former cluster serves at {}, and is told to stop", rival.get().url());
+            try (LemeClient other = UpStore.connect(rival.get().url(), data, TIMEOUT)) {
+                new ClusterStore(other)
+                        .put(SUCCESSOR, settings.advertisedUrl(settings.clientPort()));
             }
-            List<String> members =
-                    client.maintenance().members(/* linearizable= */ false).stream()
-                            .flatMap(each -> each.clientUrls().stream())
-                            .toList();
-            Optional<Rival> rival =
-                    rivalAmong(own.formerUrls().stream().filter(url -> !members.contains(url)));
-            roundsBesideRival = rival.isEmpty() ? 0 : roundsBesideRival + 1;
-            if (rival.isPresent()) {
-                probes.reset();
-                if (isLater(rival.get()) || roundsBesideRival > MAX_ROUNDS_BESIDE_RIVAL) {
-                    return Optional.of(yieldTo(rival.get()));
-                }
-                LOG.warn("The former cluster serves at {}, and is told to stop", rival.get().url());
-                try (LemeClient other = connect(rival.get().url(), data, TIMEOUT)) {
-                    var _ =
-                            other.kv()
-                                    .put(
-                                            SUCCESSOR,
-                                            ByteSequence.utf8(
-                                                    settings.advertisedUrl(settings.clientPort())));
-                }
-            }
-        } catch (StoreException unavailable) {
-            LOG.debug("A check for another cluster with the same keys has failed", unavailable);
         }
         return Optional.empty();
     }
 
     /// Returns the later cluster that has written its address into this store, if it still serves
     /// there.
-    private Optional<Rival> successor(LemeClient client) {
-        return rivalAmong(read(client, SUCCESSOR, true).stream()).filter(this::isLater);
+    private Optional<Rival> successor(ClusterStore store) {
+        return rivalAmong(store.text(SUCCESSOR, /* serializable= */ true).stream())
+                .filter(this::isLater);
     }
 
     private boolean isLater(Rival rival) {
@@ -277,21 +251,17 @@ final class SplitGuard {
     /// Returns the rival at a URL. A server with another CA is none, because it fails the
     /// handshake.
     private Optional<Rival> rivalAt(String url) {
-        try (var socket = new Socket(Proxy.NO_PROXY)) {
-            // Much cheaper than a client, for the addresses at which nothing runs any more.
-            URI address = URI.create(url);
-            socket.connect(
-                    new InetSocketAddress(address.getHost(), address.getPort()), CONNECT_MILLIS);
-        } catch (IOException | IllegalArgumentException _) {
+        // Much cheaper than a client, for the addresses at which nothing runs any more.
+        if (!PeerPorts.isOpen(url)) {
             return Optional.empty();
         }
-        try (LemeClient other = connect(url, data, TIMEOUT)) {
+        try (LemeClient other = UpStore.connect(url, data, TIMEOUT)) {
             Maintenance member = other.maintenance();
             MemberStatus status = member.status(member.endpoints().getFirst());
             if (status.raft().leaderId() == 0) {
                 return Optional.empty();
             }
-            RestoreRecord theirs = record(other, /* serializable= */ false);
+            RestoreRecord theirs = record(new ClusterStore(other), /* serializable= */ false);
             // A forced cluster keeps its id. A machine that has just joined lacks the record.
             boolean isRival =
                     status.identity().clusterId() != clusterId
@@ -308,35 +278,11 @@ final class SplitGuard {
         }
     }
 
-    private static RestoreRecord record(LemeClient client, boolean serializable)
+    private static RestoreRecord record(ClusterStore store, boolean serializable)
             throws IOException {
-        Optional<String> text = read(client, RECORD, serializable);
+        Optional<String> text = store.text(RestoreRecord.KEY, serializable);
         return text.isEmpty()
                 ? RestoreRecord.NONE
                 : RestoreRecord.parse(text.get(), RestoreRecord.KEY);
-    }
-
-    private static Optional<String> read(
-            LemeClient client, ByteSequence key, boolean serializable) {
-        return client.kv()
-                .range(KeyRange.single(key), RangeOptions.standard().withSerializable(serializable))
-                .first()
-                .map(stored -> stored.value().toUtf8());
-    }
-
-    /// A client of one member, with the identity of the directory's gateway.
-    static LemeClient connect(String url, UpDataDirectory data, Duration timeout) {
-        Path pki = data.keys();
-        var trust = ClientTls.trustManager(Optional.of(pki.resolve("ca.crt")), Clock.systemUTC());
-        return LemeClient.builder()
-                .endpoints(url)
-                .requestTimeout(timeout)
-                .tls(
-                        new TlsMaterial(
-                                null,
-                                pki.resolve("gateway.crt"),
-                                pki.resolve("gateway.key"),
-                                trust))
-                .build();
     }
 }

@@ -6,6 +6,7 @@ import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
+import io.leme.launcher.machine.PortCheck;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,23 +1,21 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.process.SystemdNotifier;
+import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.PrintStream;
 import java.time.Duration;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 /// Reports the current stage of a slow start to the operator, every two seconds. A quick start
 /// prints nothing. The service manager gets each stage at once.
 ///
 /// Threads: the starting thread sets the stage, a timer thread prints it.
 final class StartupProgress implements AutoCloseable {
-    private static final long PERIOD_SECONDS = 2;
+    private static final Duration PERIOD = Duration.ofSeconds(2);
 
     private final PrintStream out;
     private final SystemdNotifier systemd;
     private final long startNanos;
-    private final ScheduledExecutorService timer;
+    private final PeriodicTask timer;
     private volatile String stage;
 
     StartupProgress(PrintStream out, SystemdNotifier systemd, String stage) {
@@ -26,12 +24,7 @@ final class StartupProgress implements AutoCloseable {
         this.stage = stage;
         systemd.status(stage);
         this.startNanos = System.nanoTime();
-        this.timer =
-                Executors.newSingleThreadScheduledExecutor(
-                        Thread.ofPlatform().daemon().name("progress").factory());
-        var _ =
-                timer.scheduleAtFixedRate(
-                        this::print, PERIOD_SECONDS, PERIOD_SECONDS, TimeUnit.SECONDS);
+        this.timer = PeriodicTask.start("progress", PERIOD, this::print);
     }
 
     /// Sets the current stage.
@@ -47,7 +40,7 @@ final class StartupProgress implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 
     private void print() {

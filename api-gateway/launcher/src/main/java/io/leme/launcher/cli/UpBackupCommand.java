@@ -2,10 +2,10 @@ package io.leme.launcher.cli;
 
 import io.leme.client.LemeClient;
 import io.leme.client.error.StoreException;
-import io.leme.client.kv.ByteSequence;
 import io.leme.common.cli.CommandLine;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
+import io.leme.launcher.machine.ClusterStore;
 import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.PkiException;
 import io.leme.store.archive.format.ArchiveKeys;
@@ -35,7 +35,7 @@ import java.util.Set;
 /// `leme backup`. It changes no file of the data directory, so root may run it.
 public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, String> environment)
         implements CommandRunner.Command {
-    private static final ByteSequence LAST_BACKUP = ByteSequence.utf8("leme/cluster/backup");
+    private static final String LAST_BACKUP = "leme/cluster/backup";
     private static final int MAX_ATTEMPTS = 10;
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -87,8 +87,8 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
             throws IOException {
         String problem = "";
         for (String url : urls) {
-            try (LemeClient member = SplitGuard.connect(url, data, TIMEOUT)) {
-                var _ = member.kv().get(LAST_BACKUP);
+            try (LemeClient member = UpStore.connect(url, data, TIMEOUT)) {
+                var _ = new ClusterStore(member).text(LAST_BACKUP, /* serializable= */ false);
                 return url;
             } catch (StoreException unavailable) {
                 problem = url + ": " + unavailable.getMessage();
@@ -108,7 +108,7 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
                         LinkOption.NOFOLLOW_LINKS);
-        try (LemeClient member = SplitGuard.connect(url, data, TIMEOUT);
+        try (LemeClient member = UpStore.connect(url, data, TIMEOUT);
                 FileChannel channel = FileChannel.open(draft, options)) {
             if (channel.tryLock() == null) {
                 throw new IOException("another backup is writing " + draft);
@@ -173,11 +173,7 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
     /// A failure to record the time must not fail the backup, because a full store refuses writes.
     private void record(LemeClient member, long millis) {
         try {
-            var _ =
-                    member.kv()
-                            .put(
-                                    LAST_BACKUP,
-                                    ByteSequence.utf8("{\"epochMillis\":" + millis + "}"));
+            new ClusterStore(member).put(LAST_BACKUP, "{\"epochMillis\":" + millis + "}");
         } catch (StoreException refused) {
             errors.println("'leme status' will not know of it: " + refused.getMessage());
         }

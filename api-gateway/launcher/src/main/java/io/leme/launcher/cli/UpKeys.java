@@ -6,66 +6,77 @@ import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.server.AdvertisedAddress;
+import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.MachineContext;
+import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All generated keys of `leme up`, and the files that are made from them.
 ///
 /// Threads: any.
 final class UpKeys implements MachineContext.Keys {
+    static final String SIGNER = "signer";
+
     /// The time in which the gateway notices a new CA of clients.
     private static final Duration RELOAD = Duration.ofSeconds(2);
 
     private final UpSettings settings;
     private final UpDataDirectory data;
     private final PkiDirectory folder;
-    private final UpCertificates certificates;
-    private final FrontProxyKeys proxy;
-    private Optional<Kubeconfig> kubeconfig = Optional.empty();
+    private final PkiDirectory proxy;
+
+    /// Authenticates the administrator of an in-memory server. All client libraries support only
+    /// client certificates with RSA keys, and to generate one takes a third of the start.
+    private final Optional<String> token;
+
+    /// That of the administrator's kubeconfig; empty until the gateway serves.
+    private Optional<String> gatewayUrl = Optional.empty();
 
     /// @param hasToken as for [UpCertificates#prepare]
     UpKeys(UpSettings settings, boolean hasToken) {
         this.settings = settings;
         data = settings.data();
-        folder = PkiDirectory.open(data.keys(), Clock.systemUTC(), new SecureRandom());
-        String[] advertised =
-                Stream.of(
-                                settings.api().advertisedAddress().stream(),
-                                settings.machine().alternativeNames().stream(),
-                                externalName(settings).stream())
-                        .flatMap(names -> names)
-                        .toArray(String[]::new);
-        certificates =
-                UpCertificates.prepare(
-                        folder,
-                        settings.host(),
-                        settings.api().services().networks(),
-                        hasToken,
-                        advertised);
-        proxy = FrontProxyKeys.in(data.keys());
+        folder = UpCertificates.open(data.keys());
+        List<String> advertised = new ArrayList<>();
+        settings.api().advertisedAddress().ifPresent(advertised::add);
+        advertised.addAll(settings.machine().alternativeNames());
+        externalName(settings).ifPresent(advertised::add);
+        UpCertificates.prepare(
+                folder,
+                settings.host(),
+                settings.api().services().networks(),
+                hasToken,
+                advertised);
+        proxy = UpCertificates.open(data.keys().resolve("front-proxy"));
+        token = settings.inMemory() ? Optional.of(newToken()) : Optional.empty();
+    }
+
+    private static String newToken() {
+        var random = new SecureRandom();
+        return "%016x%016x".formatted(random.nextLong(), random.nextLong());
     }
 
     PkiDirectory folder() {
         return folder;
-    }
-
-    UpCertificates certificates() {
-        return certificates;
     }
 
     private static Optional<String> externalName(UpSettings settings) {
@@ -78,26 +89,28 @@ final class UpKeys implements MachineContext.Keys {
 
     /// The settings of the gateway, with these keys.
     ServerSettings gateway(UpStore store) throws IOException {
-        UpSettings.Gateway given = settings.gateway();
+        GatewaySettings given = settings.gateway();
         boolean signs = settings.cluster().isPresent() || settings.workers().isPresent();
-        IdentityFiles accounts = certificates.serviceAccounts();
+        IdentityFiles accounts = data.identity("service-accounts");
         List<Path> verifying =
-                Stream.concat(Stream.of(accounts.certificate()), given.verifyingKeys().stream())
+                Stream.concat(Stream.of(accounts.certificate()), settings.verifyingKeys().stream())
                         .toList();
-        if (given.makesKey()) {
+        if (settings.makesKey()) {
             GeneratedKeyFile.createIfAbsent(data.encryption());
         }
         return new ServerSettings(
-                new InetSocketAddress(given.host(), settings.gatewayPort()),
+                new InetSocketAddress(given.host(), given.port()),
                 store.access(),
-                certificates.server(),
+                data.identity("server"),
                 new TrustSettings(
                         Optional.of(clientAuthorities(signs)),
-                        settings.tokens(),
+                        tokens(),
                         new TokenKeyFiles(accounts.key(), verifying),
-                        Optional.of(certificates.authority()),
-                        Optional.of(given.frontProxy().orElseGet(proxy::settings))),
-                settings.controllers(),
+                        Optional.of(data.authority()),
+                        Optional.of(
+                                given.frontProxy()
+                                        .orElseGet(() -> UpCertificates.frontProxy(proxy)))),
+                given.controllers(),
                 given.api(),
                 given.kubelets().orIdentity(() -> UpCertificates.kubeletClient(folder)),
                 given.storage().with(settings.encryption()),
@@ -105,36 +118,88 @@ final class UpKeys implements MachineContext.Keys {
                 given.audit());
     }
 
+    /// The file of `--token-auth-file`, or a copy with the administrator's token.
+    private Optional<Path> tokens() throws IOException {
+        Optional<Path> given = settings.gateway().tokens();
+        if (token.isEmpty()) {
+            return given;
+        }
+        Path file = data.root().resolve("tokens.csv");
+        String others = given.isPresent() ? Files.readString(given.get()) + "\n" : "";
+        AtomicFiles.writeSecret(
+                file,
+                "%s%s,%s,admin,\"%s\"\n"
+                        .formatted(
+                                others,
+                                token.get(),
+                                UpCertificates.ADMIN_NAME,
+                                UpCertificates.MASTERS));
+        return Optional.of(file);
+    }
+
     /// The name by which a kubeconfig asks for the generated certificate; empty if there is no
     /// other.
     Optional<String> serverName() {
-        return settings.gateway().certificate().map(_ -> "kubernetes");
+        return settings.gateway().identity().map(_ -> "kubernetes");
     }
 
-    /// As [SignerKeys#clientAuthorities].
+    /// Opens or creates the CA that signs certificate signing requests and the certificates of
+    /// users. It is not the one of the generated keys, because the store trusts that one: a kubelet
+    /// could read every secret at the store's port.
+    static PkiDirectory signer(UpDataDirectory data) {
+        return UpCertificates.open(data.keys().resolve(SIGNER));
+    }
+
+    private boolean hasSigner() {
+        return Files.isDirectory(data.keys().resolve(SIGNER));
+    }
+
+    /// The file of the CAs whose client certificates the gateway accepts. Certificates that were
+    /// signed in an earlier run stay valid, also without `--nodes`.
+    ///
+    /// @param signs whether this run signs requests
     synchronized Path clientAuthorities(boolean signs) throws IOException {
-        return SignerKeys.clientAuthorities(
-                data.keys(),
-                Stream.concat(
-                                Stream.of(certificates.authority()),
-                                settings.gateway().clientAuthority().stream())
-                        .toList(),
-                signs);
+        List<Path> files = new ArrayList<>(List.of(data.authority()));
+        settings.gateway().clientAuthority().ifPresent(files::add);
+        if (signs || hasSigner()) {
+            files.add(signer(data).authorityCertificate());
+        }
+        Path file = data.keys().resolve("client-authorities.crt");
+        String text = files.stream().map(UpKeys::certificates).collect(Collectors.joining());
+        if (Files.notExists(file)
+                || !Files.readString(file, StandardCharsets.ISO_8859_1).equals(text)) {
+            AtomicFiles.writePublic(file, text);
+        }
+        return file;
     }
 
-    /// Writes the administrator's kubeconfig, now and after each renewal.
-    synchronized void publish(Kubeconfig admin) throws IOException {
-        kubeconfig = Optional.of(admin);
-        admin.writeTo(data.kubeconfig());
+    private static String certificates(Path file) {
+        return PemFiles.certificates(file).stream()
+                .map(PemFiles::text)
+                .collect(Collectors.joining());
+    }
+
+    /// Writes the files with which clients on this machine connect.
+    synchronized void publish(UpEndpoints endpoints) throws IOException {
+        CurlConfig.write(data, AdvertisedAddress.of(settings.host()));
+        // Scripts take a new kubeconfig as the sign that requests are served.
+        endpoints.writeTo(data);
+        gatewayUrl = Optional.of(endpoints.gateway());
+        writeKubeconfig();
+    }
+
+    private void writeKubeconfig() throws IOException {
+        if (gatewayUrl.isPresent()) {
+            new Kubeconfig(gatewayUrl.get(), serverName(), data.authority())
+                    .writeTo(data.kubeconfig(), data.identity("admin"), token);
+        }
     }
 
     synchronized void renew() throws IOException {
         var _ = clientAuthorities(false);
         folder.renew();
         proxy.renew();
-        if (kubeconfig.isPresent()) {
-            kubeconfig.get().writeTo(data.kubeconfig());
-        }
+        writeKubeconfig();
     }
 
     @Override
@@ -152,7 +217,7 @@ final class UpKeys implements MachineContext.Keys {
     @Override
     public synchronized MachineContext.UserKubeconfig kubeconfig(
             String server, CertificateProfile user, Duration validity) throws IOException {
-        if (!SignerKeys.existIn(data.keys())) {
+        if (!hasSigner()) {
             var _ = clientAuthorities(true);
             try {
                 Thread.sleep(RELOAD);
@@ -160,10 +225,9 @@ final class UpKeys implements MachineContext.Keys {
                 Thread.currentThread().interrupt();
             }
         }
-        Identity issued = SignerKeys.in(data.keys()).keys().issue(user, validity);
+        Identity issued = signer(data).issue(user, validity);
+        var file = new Kubeconfig(server, serverName(), data.authority());
         return new MachineContext.UserKubeconfig(
-                Kubeconfig.ofUser(
-                        server, serverName(), certificates.authority(), user.commonName(), issued),
-                issued.certificate());
+                file.ofUser(user.commonName(), issued), issued.certificate());
     }
 }

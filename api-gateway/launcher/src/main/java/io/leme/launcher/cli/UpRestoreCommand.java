@@ -1,14 +1,12 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.cli.CommandLine;
-import io.leme.common.cli.UsageException;
-import io.leme.common.time.HumanTime;
 import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpBackup;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
+import io.leme.launcher.machine.DirectoryLock;
 import io.leme.machinery.pki.AtomicFiles;
-import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.PkiDirectory;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import io.leme.store.archive.restore.ArchiveReader;
@@ -23,15 +21,9 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.util.HashSet;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Stream;
 
 /// `leme restore`. While it writes, the directory has a marker, which keeps `leme up` away and lets
 /// the next restore begin again.
@@ -61,7 +53,6 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
             if (existed) {
                 requireEmpty(data);
             }
-            AtomicFiles.createFolder(data.root());
             restoreOrUndo(line, backup, data, existed);
         } catch (IOException | StorageException | UnknownFormatException failure) {
             throw new IOException(SnapshotCommands.describe(failure), failure);
@@ -76,20 +67,15 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
     }
 
     private static void requireEmpty(UpDataDirectory data) throws IOException {
-        Set<String> allowed = new HashSet<>(Set.of("lock", "lost+found", MARKER));
-        if (Files.exists(data.root().resolve(MARKER))) {
-            allowed.addAll(WRITTEN);
+        List<Path> allowed = new ArrayList<>(List.of(data.root().resolve(MARKER)));
+        if (Files.exists(allowed.getFirst())) {
+            WRITTEN.forEach(name -> allowed.add(data.root().resolve(name)));
         }
-        try (Stream<Path> entries = Files.list(data.root())) {
-            Optional<String> other =
-                    entries.map(each -> each.getFileName().toString())
-                            .filter(name -> !allowed.contains(name) && !name.startsWith("."))
-                            .findFirst();
-            if (other.isPresent()) {
-                throw new IOException(
-                        "%s is not empty: it has %s. Name a new --data-dir, or move this one aside"
-                                .formatted(data.root(), other.get()));
-            }
+        Optional<Path> other = data.entryBesides(allowed);
+        if (other.isPresent()) {
+            throw new IOException(
+                    "%s is not empty: it has %s. Name a new --data-dir, or move this one aside"
+                            .formatted(data.root(), other.get()));
         }
     }
 
@@ -135,18 +121,10 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                             line.text("--archive-url"),
                             line.path("--key-file"),
                             line.optional("--timeline"))) {
-                var _ =
-                        restore.run(
-                                BackupImport.moment(archive, time(line)),
-                                UpRestore.unusedRevisions(),
-                                values ->
-                                        install(
-                                                backup.open(
-                                                        values.apply(ArchivedManifest.KEY)
-                                                                .orElseThrow(
-                                                                        ArchivedManifest::missing)),
-                                                data,
-                                                rehearsal));
+                var moment = BackupImport.moment(archive, UpBackup.time(line));
+                UpRestore.KeyInstaller keys =
+                        values -> install(ArchivedManifest.in(values, backup), data, rehearsal);
+                var _ = restore.run(moment, UpRestore.unusedRevisions(), keys);
             }
             return;
         }
@@ -166,23 +144,10 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                         _ -> install(manifest, data, rehearsal));
     }
 
-    private static Optional<Instant> time(CommandLine line) {
-        try {
-            return line.optional("--at")
-                    .map(text -> HumanTime.parse(text, Instant.now(), ZoneId.systemDefault()));
-        } catch (IllegalArgumentException malformed) {
-            throw new UsageException("--at: " + malformed.getMessage());
-        }
-    }
-
     private static void install(byte[] manifest, UpDataDirectory data, boolean rehearsal)
             throws IOException {
         BackupManifest.parse(manifest).install(data, rehearsal);
         // With this certificate, the restore looks for members that still run.
-        var _ =
-                PkiDirectory.open(data.keys(), Clock.systemUTC(), new SecureRandom())
-                        .identity(
-                                "operator",
-                                CertificateProfile.client(UpCertificates.OPERATOR_NAME));
+        UpCertificates.operator(UpCertificates.open(data.keys()));
     }
 }

@@ -38,7 +38,7 @@ final class UpWorkers {
             return;
         }
         if (!EmbeddedStore.existsIn(data.store()) && !LocalMembers.existIn(data)) {
-            if (Files.notExists(data.keys().resolve("ca.crt"))) {
+            if (Files.notExists(data.authority())) {
                 return;
             }
             throw lost(data, "its store", LOST_PODS);
@@ -60,13 +60,9 @@ final class UpWorkers {
         }
         String prefix = store.access().prefix() + "/";
         var namespaces = KeyRange.prefix(ByteSequence.utf8(prefix + "namespaces/"));
-        try (var client = store.connect()) {
-            if (client.kv()
-                    .range(namespaces, RangeOptions.standard().withLimit(1))
-                    .first()
-                    .isEmpty()) {
-                throw lost(data, "the data under --etcd-prefix " + prefix, LOST_PODS);
-            }
+        var first = RangeOptions.standard().withLimit(1);
+        if (store.client().kv().range(namespaces, first).first().isEmpty()) {
+            throw lost(data, "the data under --etcd-prefix " + prefix, LOST_PODS);
         }
     }
 
@@ -78,7 +74,7 @@ final class UpWorkers {
                 throw lost(data, file.toString(), "all pods would be locked out. Put it back");
             }
         }
-        for (Path folder : List.of(data.keys(), data.keys().resolve(SignerKeys.FOLDER))) {
+        for (Path folder : List.of(data.keys(), data.keys().resolve(UpKeys.SIGNER))) {
             Path file = folder.resolve("ca.crt");
             if (!Files.exists(folder)
                     || (!Files.exists(file) && Files.exists(folder.resolve("ca.key")))) {
@@ -114,7 +110,7 @@ final class UpWorkers {
                 : cluster.components().withInstalledNetwork(workers);
     }
 
-    static JoinCredentials serve(GatewayServer gateway, UpSettings settings, UpCertificates keys)
+    static JoinCredentials serve(GatewayServer gateway, UpSettings settings)
             throws IOException, InterruptedException {
         UpDataDirectory data = settings.data();
         WorkerCluster cluster = WorkerCluster.servedBy(gateway);
@@ -133,16 +129,16 @@ final class UpWorkers {
         var machine =
                 new ControlPlaneMachine(
                         Files.readString(data.workersMarker()),
-                        keys.authority(),
-                        SignerKeys.in(data.keys()).authority(),
-                        keys.serviceAccounts().certificate());
+                        data.authority(),
+                        UpKeys.signer(data).authorityFiles(),
+                        data.identity("service-accounts").certificate());
         var join =
                 JoinCredentials.create(
                         workers.nodeEndpoint(gateway.address().getPort()),
-                        PemFiles.certificates(keys.authority()).getFirst(),
+                        PemFiles.certificates(data.authority()).getFirst(),
                         Clock.systemUTC().instant().plus(workers.tokenTtl()),
                         new SecureRandom());
-        cluster.start(workers, machine, join, settings.controllers());
+        cluster.start(workers, machine, join, settings.gateway().controllers());
         cluster.components().awaitIdle(UpCommand.NODES_WAIT);
         return join;
     }

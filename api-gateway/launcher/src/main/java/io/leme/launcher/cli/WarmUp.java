@@ -5,17 +5,10 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.UpSettings;
-import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PkiDirectory;
-import io.leme.store.MemoryDirectory;
-import io.leme.store.StoreServer;
 import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -98,42 +91,12 @@ final class WarmUp implements AutoCloseable {
 
     private static Round startServers(KindSchemas schemas, boolean workers, Closer closer)
             throws IOException, InterruptedException {
-        UpSettings settings = settings(closer.add(MemoryDirectory.create()).data(), workers);
-        var generated = new UpKeys(settings, /* hasToken= */ true);
-        PkiDirectory folder = generated.folder();
-        UpCertificates keys = generated.certificates();
-        StoreServer store = closer.add(EmbeddedStore.startTemporary(settings, keys));
-        GatewayServer gateway =
-                closer.add(
-                        GatewayServer.open(
-                                generated.gateway(UpStore.of(store, settings, keys)), schemas));
-        if (workers) {
-            UpWorkers.serve(gateway, settings, keys);
-        } else {
-            gateway.serve();
-        }
-        String server = "https://" + settings.host() + ":" + gateway.address().getPort();
-        var protobuf = new ProtobufWriter(schemas.builtIn());
-        var admin = new WarmUpClient(server, "", folder, keys.admin(), protobuf);
-        if (!workers) {
-            return new WarmUpPods(admin)::round;
-        }
-        IdentityFiles node = folder.identity("node", WarmUpRollouts.KUBELET);
-        return new WarmUpRollouts(admin, new WarmUpClient(server, "", folder, node, protobuf))
-                ::round;
-    }
-
-    private static UpSettings settings(Path directory, boolean workers) {
-        List<String> flags =
-                List.of(
-                        "--data-dir=" + directory,
-                        "--workers=" + workers,
-                        "--bind-address=127.0.0.1",
-                        "--secure-port=0",
-                        "--client-port=0",
-                        "--peer-port=0",
-                        "--console=false");
-        return UpSettings.of(UpSettings.commandLine(flags));
+        var flags = List.of("--workers=" + workers, "--bind-address=127.0.0.1", "--console=false");
+        var cluster = ScratchCluster.start(UpSettings.commandLine(flags), schemas, closer);
+        WarmUpClient admin = cluster.administrator();
+        return workers
+                ? new WarmUpRollouts(admin, cluster.client(WarmUpRollouts.KUBELET))::round
+                : new WarmUpPods(admin)::round;
     }
 
     @Override
@@ -171,7 +134,6 @@ final class WarmUp implements AutoCloseable {
             Thread.sleep(PERIOD);
             var _ = ProcessorLoad.SYSTEM.getAsDouble();
             while (periods++ < MAX_PERIODS) {
-
                 Thread.sleep(PERIOD);
                 if (ProcessorLoad.SYSTEM.isBelow(MAX_LOAD)) {
                     return heap.totalMemory() - heap.freeMemory() < heap.maxMemory() / 3;

@@ -10,15 +10,12 @@ import io.leme.gateway.outbound.OutboundRequest;
 import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.ProtobufWriter;
-import io.leme.machinery.pki.IdentityFiles;
-import io.leme.machinery.pki.PkiDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
@@ -27,7 +24,8 @@ import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 
 /// Sends the requests of a [WarmUp] as one user, in the encodings of Kubernetes' own clients.
-final class WarmUpClient {
+record WarmUpClient(
+        OutboundClient client, String server, DialOptions options, ProtobufWriter protobuf) {
     static final String JSON = "application/json";
     static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
     static final String NAMESPACE = "/api/v1/namespaces/default/";
@@ -35,33 +33,9 @@ final class WarmUpClient {
     private static final int MAX_RESPONSE_BYTES = 2 << 20;
     private static final int THREADS = 8;
 
-    private final OutboundClient client = new OutboundClient();
-    private final String server;
-    private final DialOptions options;
-    private final ProtobufWriter protobuf;
-
     @FunctionalInterface
     interface Task {
         void run(int number) throws IOException, InterruptedException;
-    }
-
-    /// @param serverName for TLS; empty for the host
-    WarmUpClient(
-            String server,
-            String serverName,
-            PkiDirectory keys,
-            IdentityFiles user,
-            ProtobufWriter protobuf) {
-        this.server = server;
-        this.protobuf = protobuf;
-        this.options =
-                new DialOptions(
-                        Optional.of(List.of(keys.authorityFiles().read().certificate())),
-                        Optional.of(user.read()),
-                        serverName,
-                        Optional.empty(),
-                        Optional.empty(),
-                        true);
     }
 
     static void inParallel(int count, Task task) throws IOException, InterruptedException {

@@ -2,13 +2,16 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.KubeletSettings;
+import io.leme.gateway.config.SniCertificate;
+import io.leme.gateway.config.StoreAccess;
 import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
-/// Reads the flags of `leme gateway` into its settings.
+/// Reads the flags of `leme gateway` into its settings. `leme up` has them too.
 final class GatewayOptions {
     private static final int DEBUG_VERBOSITY = 4;
 
@@ -17,37 +20,45 @@ final class GatewayOptions {
     private GatewayOptions() {}
 
     static GatewaySettings settings(CommandLine line) {
-        var store = StoreOptions.access(line);
-        int port = FlagChecks.port(line, "--secure-port");
-        var identity = identity(line);
-        Optional<CertificateDirectory> certificates =
-                identity.isPresent() ? Optional.empty() : directory(line);
-        var clientAuthority = FlagChecks.file(line, "--client-ca-file");
+        StoreAccess store = StoreOptions.access(line);
         ApiSettings api = ApiOptions.settings(line);
+        String host = host(line, api.advertisedAddress());
+        return settings(
+                line, host, store, dataDirectory(line), api, HistoryOptions.ofGateway(line));
+    }
+
+    /// `leme up` uses configured keys beside the generated ones, on which its machines depend.
+    static GatewaySettings settings(
+            CommandLine line,
+            String host,
+            StoreAccess store,
+            Path data,
+            ApiSettings api,
+            HistoryRetention history) {
+        boolean up = line.command().name().equals("up");
+        int port = FlagChecks.port(line, "--secure-port");
+        Optional<IdentityFiles> identity = identity(line);
+        var beside = identity.filter(_ -> up).map(files -> new SniCertificate(files, List.of()));
         return new GatewaySettings(
-                host(line, api.advertisedAddress()),
+                host,
                 port,
                 store,
                 identity,
-                certificates,
+                identity.isPresent() ? Optional.empty() : directory(line),
                 TlsOptions.alternativeNames(line),
-                clientAuthority,
+                FlagChecks.file(line, "--client-ca-file"),
                 FlagChecks.file(line, "--token-auth-file"),
-                TokenOptions.keys(line),
+                up ? Optional.empty() : TokenOptions.keys(line),
                 FrontProxyOptions.settings(line),
-                dataDirectory(line),
+                data,
                 ApiOptions.controllers(line),
                 api,
-                kubelets(line),
-                StoreOptions.storage(line, HistoryOptions.ofGateway(line)),
-                RequestOptions.settings(line, List.of()),
+                kubelets(line, up),
+                StoreOptions.storage(line, history),
+                RequestOptions.settings(line, beside.stream().toList()),
                 AuditOptions.settings(line),
-                isDebug(line),
+                line.number("--v") >= DEBUG_VERBOSITY,
                 line.warnings());
-    }
-
-    static boolean isDebug(CommandLine line) {
-        return line.number("--v") >= DEBUG_VERBOSITY;
     }
 
     private static Path dataDirectory(CommandLine line) {
@@ -81,12 +92,16 @@ final class GatewayOptions {
                 .map(path -> new CertificateDirectory(path.toAbsolutePath().normalize()));
     }
 
-    static KubeletSettings kubelets(CommandLine line) {
+    /// @param prefersAddresses to names by default, as kubeadm does
+    private static KubeletSettings kubelets(CommandLine line, boolean prefersAddresses) {
+        String types = "--kubelet-preferred-address-types";
         return new KubeletSettings(
                 FlagChecks.keyPair(line, "--kubelet-client-certificate", "--kubelet-client-key")
                         .map(files -> () -> files),
                 FlagChecks.file(line, "--kubelet-certificate-authority"),
-                line.list("--kubelet-preferred-address-types"),
+                prefersAddresses && !line.isGiven(types)
+                        ? List.of("InternalIP", "ExternalIP", "Hostname")
+                        : line.list(types),
                 line.duration("--kubelet-timeout"),
                 Optional.empty());
     }

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/// The settings of `leme gateway`.
+/// The settings of `leme gateway`, and of the gateway of `leme up`.
 ///
 /// @param host to listen on
 /// @param port to listen on; 0 means any free port

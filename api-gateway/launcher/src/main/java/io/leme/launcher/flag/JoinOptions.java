@@ -3,18 +3,14 @@ package io.leme.launcher.flag;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// Reads the flags of `leme up --join`.
 public record JoinOptions(CommandLine line) {
@@ -23,10 +19,7 @@ public record JoinOptions(CommandLine line) {
     private static final int GATEWAY_PORT = 6443;
 
     /// Where the new member listens, and where the others reach it.
-    ///
-    /// @param ports by flag
-    public record Place(
-            String bindAddress, String address, Map<String, Integer> ports, int peerPort) {}
+    public record Place(String bindAddress, String address, int peerPort) {}
 
     /// The gateway that takes the request; empty without `--join`.
     public Optional<URI> gateway() {
@@ -45,17 +38,16 @@ public record JoinOptions(CommandLine line) {
                 "--follow");
         line.check();
         String text = line.text("--join");
-        try {
-            var url = new URI(text.contains("://") ? text : "https://" + text);
-            if ("https".equals(url.getScheme()) && url.getHost() != null) {
-                int port = url.getPort() < 0 ? GATEWAY_PORT : url.getPort();
-                var _ = InetSocketAddress.createUnresolved(url.getHost(), port);
-                return Optional.of(new URI("https://" + url.getHost() + ":" + port));
-            }
-        } catch (URISyntaxException | IllegalArgumentException _) {
-            // Reported below.
+        Optional<URI> url =
+                FlagChecks.webUrl(text.contains("://") ? text : "https://" + text)
+                        .filter(each ->
+                                each.getScheme().equals("https")
+                                        && each.getPort() <= FlagChecks.MAX_PORT);
+        if (url.isEmpty()) {
+            throw new UsageException("--join: " + text + " is not of the form https://HOST:PORT");
         }
-        throw new UsageException("--join: " + text + " is not of the form https://HOST:PORT");
+        int port = url.get().getPort() < 0 ? GATEWAY_PORT : url.get().getPort();
+        return Optional.of(URI.create("https://" + url.get().getHost() + ":" + port));
     }
 
     public Optional<Path> tokenFile() {
@@ -89,15 +81,11 @@ public record JoinOptions(CommandLine line) {
         if (Set.of("0.0.0.0", "::").contains(bound)) {
             line.assume("--advertise-address", List.of(routed));
         }
-        Map<String, Integer> ports = new TreeMap<>();
-        for (String flag : List.of("--secure-port", "--client-port", "--peer-port")) {
-            ports.put(flag, FlagChecks.port(line, flag));
-        }
-        int peerPort = line.number("--peer-port");
+        int peerPort = FlagChecks.port(line, "--peer-port");
         if (peerPort == 0) {
             line.problem("--join needs a fixed --peer-port");
         }
-        return new Place(bound, MachineSettings.address(line).orElse(routed), ports, peerPort);
+        return new Place(bound, MachineSettings.address(line).orElse(routed), peerPort);
     }
 
     /// Lets the `--tls-san` of a machine that has joined add to the cluster's, not replace it.

@@ -1,8 +1,13 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.machinery.pki.IdentityFiles;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The layout of the data directory of `leme up`.
 ///
@@ -25,9 +30,30 @@ public record UpDataDirectory(Path root) {
         return root.resolve("lock");
     }
 
+    /// An entry that is none of these, of the lock and of those that a file system or a user hides
+    /// there.
+    public Optional<Path> entryBesides(List<Path> allowed) throws IOException {
+        try (Stream<Path> entries = Files.list(root)) {
+            return entries.filter(each -> !allowed.contains(each) && !each.equals(lock()))
+                    .map(Path::getFileName)
+                    .filter(name -> !name.toString().matches("(?s)lost\\+found|\\..*"))
+                    .findFirst();
+        }
+    }
+
     /// Directory of keys and certificates.
     public Path keys() {
         return root.resolve("pki");
+    }
+
+    /// The certificate of the CA that signs the generated certificates.
+    public Path authority() {
+        return keys().resolve("ca.crt");
+    }
+
+    /// A generated certificate and its key, such as `admin`.
+    public IdentityFiles identity(String name) {
+        return new IdentityFiles(keys().resolve(name + ".crt"), keys().resolve(name + ".key"));
     }
 
     /// The generated configuration of encryption at rest, with its key.

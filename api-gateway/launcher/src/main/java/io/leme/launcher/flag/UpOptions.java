@@ -2,6 +2,11 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.controllers.config.WorkerSettings;
+import io.leme.gateway.config.Activity;
+import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.HistoryRetention;
+import io.leme.gateway.config.StoreAccess;
+import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.launcher.command.UpFlags;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.config.SimulationSettings;
@@ -9,14 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// Reads the flags of `leme up` into its settings.
 final class UpOptions {
-
     private UpOptions() {}
 
-    static UpSettings settings(CommandLine line) {
+    static UpSettings settings(CommandLine line, UpDataDirectory data) {
         for (String flag : line.given()) {
             UpFlags.whyOwned(flag)
                     .ifPresent(why ->
@@ -29,36 +32,29 @@ final class UpOptions {
             line.problem("--in-memory and --data-dir exclude each other");
         }
         boolean follows = follows(line);
-        Optional<UpBackup> from = FromOptions.backup(line);
+        Optional<UpBackup> from = UpBackup.of(line);
         inMemory |= from.isPresent() && directory.isEmpty();
-        UpDataDirectory data = UpDataDirectory.of(line);
         boolean backup = from.isPresent() || (!inMemory && data.holdsBackup());
 
-        Set<BuiltInController> controllers = ApiOptions.controllers(line);
-        Optional<SimulationSettings> cluster =
-                SimulationOptions.settings(line, controllers.contains(BuiltInController.NODE_IPAM));
+        boolean assignsRanges = ApiOptions.controllers(line).contains(BuiltInController.NODE_IPAM);
+        Optional<SimulationSettings> cluster = SimulationOptions.settings(line, assignsRanges);
         Optional<WorkerSettings> workers = WorkerOptions.settings(line);
         checkDirectory(line, data, inMemory);
         MachineSettings machine = MachineSettings.of(line);
         Optional<String> address =
                 workers.map(WorkerSettings::address).or(() -> line.optional("--advertise-address"));
-        UpSettings.Gateway gateway =
-                UpGatewayOptions.settings(
-                        line,
-                        UpGatewayOptions.api(line, backup || follows, cluster.isPresent(), address),
-                        follows
-                                ? HistoryOptions.ofFollower(line, inMemory)
-                                : HistoryOptions.ofUp(line, inMemory, backup));
+        ApiSettings api = api(line, backup || follows, cluster.isPresent(), address);
+        HistoryRetention history =
+                follows
+                        ? HistoryOptions.ofFollower(line, inMemory)
+                        : HistoryOptions.ofUp(line, inMemory, backup);
         return new UpSettings(
                 data,
-                directory.isPresent(),
+                directory.isPresent() || inMemory,
                 line.text("--bind-address"),
                 FlagChecks.port(line, "--client-port"),
                 FlagChecks.port(line, "--peer-port"),
-                FlagChecks.port(line, "--secure-port"),
                 line.count("--max-storage-format"),
-                FlagChecks.file(line, "--token-auth-file"),
-                controllers,
                 inMemory,
                 line.isOn("--exit-on-stdin-close"),
                 cluster,
@@ -67,9 +63,76 @@ final class UpOptions {
                 from,
                 follows,
                 storeFlags(line),
-                gateway,
-                machine,
-                line.warnings());
+                line.isOn("--encrypt-secrets"),
+                FlagChecks.file(line, TokenOptions.VERIFYING),
+                gateway(line, data, api, history),
+                machine);
+    }
+
+    private static GatewaySettings gateway(
+            CommandLine line, UpDataDirectory data, ApiSettings api, HistoryRetention history) {
+        if (line.isOn("--encrypt-secrets")
+                && line.path("--encryption-provider-config").isPresent()) {
+            line.problem("--encrypt-secrets and --encryption-provider-config exclude each other");
+        }
+        if (line.list(TokenOptions.VERIFYING).size() > 1) {
+            line.problem(
+                    TokenOptions.VERIFYING + " takes one file here, which may hold several keys");
+        }
+        // It has credentials also for a member in this process, because it asks the peers for their
+        // status.
+        var store =
+                new StoreAccess(
+                        List.of(
+                                AdvertisedAddress.url(
+                                        line.text("--bind-address"), line.number("--client-port"))),
+                        Optional.of(data.authority()),
+                        Optional.of(data.identity("gateway")),
+                        StoreOptions.prefix(line));
+        return GatewayOptions.settings(
+                line, WorkerOptions.gatewayHost(line), store, data.root(), api, history);
+    }
+
+    /// @param backup whether the store holds a backup or a live copy of another cluster
+    private static ApiSettings api(
+            CommandLine line, boolean backup, boolean simulated, Optional<String> address) {
+        Activity.Upkeep upkeep =
+                backup && !simulated ? Activity.Upkeep.NONE : Activity.Upkeep.ALWAYS;
+        Activity activity =
+                ApiOptions.activity(line, upkeep, !backup || line.isOn("--call-servers"));
+        if (simulated && !activity.writable()) {
+            line.problem("--read-only and --nodes exclude each other");
+        }
+        if (line.isGiven("--follow")) {
+            activity = new Activity(false, Activity.Upkeep.NONE, activity.callsServers());
+        }
+        ApiSettings given = ApiOptions.settings(line);
+        ApiSettings.ServiceRouting routing = given.routing();
+        ApiSettings standard =
+                backup ? ApiSettings.ofBackup(routing) : ApiSettings.ofCluster(simulated, routing);
+        // Services are called at their endpoints, because a control plane may have no kube-proxy.
+        boolean endpoints =
+                routing.endpoints()
+                        || (line.isOn("--workers") && !line.isGiven("--enable-aggregator-routing"));
+        boolean authorizes =
+                line.isGiven("--authorization-mode") || line.isGiven("--authorization-config");
+        return new ApiSettings(
+                address,
+                given.services(),
+                (authorizes ? given : standard).authorization(),
+                (line.isGiven("--anonymous-auth") || ApiOptions.allowsAll(given.authorization())
+                                ? given
+                                : standard)
+                        .anonymous(),
+                given.admission(),
+                given.release(),
+                given.tokens(),
+                (line.isGiven("--enable-bootstrap-token-auth") ? given : standard)
+                        .bootstrapTokens(),
+                given.providers(),
+                new ApiSettings.ServiceRouting(endpoints, routing.dnsFirst(), routing.egress()),
+                given.maxRuleAge(),
+                activity);
     }
 
     private static void checkDirectory(CommandLine line, UpDataDirectory data, boolean inMemory) {

@@ -3,8 +3,6 @@ package io.leme.launcher.machine;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.maintenance.Member;
-import io.leme.launcher.flag.SavedFlags;
-import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.launcher.machine.ClusterRecord.Offer;
 import io.leme.launcher.machine.ClusterRecord.Report;
@@ -17,12 +15,11 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,10 +32,11 @@ record Admissions(MachineContext context, LocalMachine local) {
     private static final int MAX_MACHINES = 15;
 
     JoinToken invite(Duration lifetime) throws IOException {
-        var _ = context.settings().machine().flags().readFiles(context.settings().data());
+        var _ = context.machine().flags().readFiles(context.data());
         var token =
                 JoinToken.create(
-                        PemFiles.certificates(context.authority()).getFirst(), context.random());
+                        PemFiles.certificates(context.data().authority()).getFirst(),
+                        context.random());
         long now = context.clock().millis();
         var _ =
                 local.update(record ->
@@ -72,18 +70,19 @@ record Admissions(MachineContext context, LocalMachine local) {
     }
 
     Sealed join(JoinToken token, Application applicant) throws IOException {
-        UpDataDirectory data = context.settings().data();
-        SavedFlags flags = context.settings().machine().flags();
-        Map<String, byte[]> files = flags.readFiles(data);
-        String encryption =
-                Files.exists(data.encryption()) ? Files.readString(data.encryption()) : "";
+        var shared = BackupManifest.of(context.data(), local.keys(), context.machine().flags());
         ClusterRecord record = local.update(old -> admit(token, applicant, old));
         String name = joiningWith(token, record).orElseThrow().name();
         local.addMember(applicant.peerUrl());
         LOG.info("Member {} joins from {}", name, applicant.peerUrl());
         var welcome =
                 new Welcome(
-                        name, peersOf(applicant), local.keys(), flags.shared(), files, encryption);
+                        name,
+                        peersOf(applicant),
+                        local.keys(),
+                        shared.flags(),
+                        shared.files(),
+                        shared.encryption());
         return new Sealed(MachineKey.seal(applicant.publicKey(), RecordJson.write(welcome)));
     }
 
@@ -95,8 +94,7 @@ record Admissions(MachineContext context, LocalMachine local) {
         String url = applicant.peerUrl();
         String key = applicant.publicKey();
         // No further keys are published while a machine is joining, so it gets the current ones.
-        if (record.find(each -> each.offer().generation() > local.keys().generation())
-                .isPresent()) {
+        if (record.hasNewerKeys(local.keys())) {
             throw ApiErrors.of(StatusReason.SERVICE_UNAVAILABLE, "new keys are being installed");
         }
         if (joiningWith(token, record)
@@ -108,11 +106,7 @@ record Admissions(MachineContext context, LocalMachine local) {
         Optional<String> holder =
                 record.find(each -> each.peerUrl().equals(url) || each.publicKey().equals(key))
                         .map(Machine::name)
-                        .or(() ->
-                                local.members().stream()
-                                        .filter(each -> each.peerUrls().contains(url))
-                                        .map(each -> Long.toHexString(each.id()))
-                                        .findFirst());
+                        .or(() -> at(url, context.store().members()).map(Admissions::id));
         if (holder.isPresent()) {
             throw conflict(
                     "member %s has this machine's address or key; %s"
@@ -133,7 +127,7 @@ record Admissions(MachineContext context, LocalMachine local) {
     }
 
     private static String freeName(Application applicant, ClusterRecord record) {
-        List<String> taken = record.machines().stream().map(Machine::name).toList();
+        List<String> taken = record.names();
         String name = applicant.name();
         if (applicant.exactName() && taken.contains(name)) {
             throw conflict(
@@ -178,26 +172,16 @@ record Admissions(MachineContext context, LocalMachine local) {
     void remove(String name) throws IOException {
         ClusterRecord record = local.read();
         Optional<String> url = record.find(each -> each.name().equals(name)).map(Machine::peerUrl);
-        List<Member> members = local.members();
+        List<Member> members = context.store().members();
+        Predicate<Member> named = each -> each.name().equals(name) || id(each).equals(name);
         Optional<Member> member =
-                members.stream()
-                        .filter(each ->
-                                url.map(each.peerUrls()::contains)
-                                        .orElse(
-                                                each.name().equals(name)
-                                                        || Long.toHexString(each.id())
-                                                                .equals(name)))
-                        .findFirst();
+                url.isPresent()
+                        ? at(url.get(), members)
+                        : members.stream().filter(named).findFirst();
         if (member.isEmpty() && url.isEmpty()) {
             throw conflict(
                     "%s is not a member, or has been removed; the members are %s"
-                            .formatted(
-                                    name,
-                                    String.join(
-                                            ", ",
-                                            record.machines().stream()
-                                                    .map(Machine::name)
-                                                    .toList())));
+                            .formatted(name, String.join(", ", record.names())));
         }
         if (member.isPresent() && members.size() == 1) {
             throw conflict(name + " is the only member");
@@ -211,9 +195,17 @@ record Admissions(MachineContext context, LocalMachine local) {
         }
     }
 
+    private static Optional<Member> at(String url, List<Member> members) {
+        return members.stream().filter(each -> each.peerUrls().contains(url)).findFirst();
+    }
+
+    private static String id(Member member) {
+        return Long.toHexString(member.id());
+    }
+
     private void remove(Member member, String name) {
         try {
-            local.removeMember(member);
+            context.store().client().cluster().remove(member.id());
         } catch (StoreException e) {
             if (e.is(ErrorReason.UNHEALTHY_CLUSTER) || e.text().contains("not enough started")) {
                 throw conflict(

@@ -1,6 +1,5 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.encryption.LoadedKeys;
 import io.leme.gateway.server.StartupException;
@@ -45,30 +44,28 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                 || Files.exists(settings.data().backupMarker())) {
             return Outcome.SERVE;
         }
-        new MachineFiles(settings.data()).dropStaged(settings.machine().flags());
-        try (LemeClient client = context.store().get()) {
-            for (int attempts = 1; ; attempts++) {
-                try {
-                    Optional<Outcome> outcome = attempt(client);
-                    if (outcome.isPresent()) {
-                        return outcome.get();
-                    }
-                } catch (StoreException unavailable) {
-                    progress.accept("reading the cluster's settings: " + unavailable.text());
+        context.files().dropStaged(settings.machine().flags());
+        for (int attempts = 1; ; attempts++) {
+            try {
+                Optional<Outcome> outcome = attempt(context.store());
+                if (outcome.isPresent()) {
+                    return outcome.get();
                 }
-                Thread.sleep(PAUSES.after(attempts));
+            } catch (StoreException unavailable) {
+                progress.accept("reading the cluster's settings: " + unavailable.text());
             }
+            Thread.sleep(PAUSES.after(attempts));
         }
     }
 
-    private Optional<Outcome> attempt(LemeClient client) throws IOException {
-        ClusterRecord record = LocalMachine.stored(client);
+    private Optional<Outcome> attempt(ClusterStore store) throws IOException {
+        ClusterRecord record = ClusterRecord.in(store).value();
         if (record.machines().isEmpty()) {
             return Optional.of(Outcome.SERVE);
         }
-        var files = new MachineFiles(context.settings().data());
+        var files = context.files();
         ClusterKeys keys = currentKeys(record, files);
-        var settings = new SharedSettings(context, client);
+        var settings = new SharedSettings(context);
         Optional<MachineFiles.Installed> before = files.settings();
         settings.follow(keys);
         MachineFacts.Settings loaded = settings.facts();
@@ -77,13 +74,13 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                 && !context.start().ignoresCluster()) {
             return Optional.of(Outcome.START_AGAIN);
         }
-        var encryption = new SharedEncryption(context, client);
+        var encryption = new SharedEncryption(context);
         encryption.follow(keys);
-        String name = context.settings().machine().name();
-        List<MachineFacts> all = MachineFacts.readAll(client);
+        String name = context.machine().name();
+        List<MachineFacts> all = MachineFacts.readAll(store);
         LoadedKeys own = LoadedKeys.of(encryption.configured());
         Optional<String> objection = SharedEncryption.objection(name, own, all);
-        if (objection.isEmpty() || context.settings().machine().acceptsOlderKeys()) {
+        if (objection.isEmpty() || context.machine().acceptsOlderKeys()) {
             // The rounds of this machine then replace the entries of a cluster that was restored.
             var _ = files.ensureKey();
             return Optional.of(Outcome.SERVE);
@@ -95,13 +92,13 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                                 objection.get(),
                                 context.settings().encryption().file().orElseThrow(),
                                 ACCEPT);
-        if (client.maintenance().members(/* linearizable= */ true).size() == 1) {
+        if (store.members().size() == 1) {
             throw new StartupException(problem);
         }
         MachineFacts waiting = waiting(loaded, own, objection.get(), all);
         if (!all.contains(waiting) && context.isWritable()) {
             LOG.error(problem);
-            waiting.writeTo(client);
+            waiting.writeTo(store);
         }
         progress.accept("waiting for encryption keys, because " + objection.get());
         return Optional.empty();
@@ -112,7 +109,7 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
     private MachineFacts waiting(
             MachineFacts.Settings loaded, LoadedKeys own, String objection, List<MachineFacts> all)
             throws IOException {
-        String name = context.settings().machine().name();
+        String name = context.machine().name();
         Optional<MachineFacts.Encryption> last =
                 all.stream()
                         .filter(each -> each.name().equals(name))
@@ -120,7 +117,7 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                         .findFirst();
         return new MachineFacts(
                 name,
-                new MachineFiles(context.settings().data()).ensureKey().publicKey(),
+                context.files().ensureKey().publicKey(),
                 context.gatewayUrl(),
                 loaded,
                 new MachineFacts.Encryption(
@@ -139,14 +136,8 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
         if (self.isPresent() && self.get().offer().generation() > keys.generation()) {
             keys = LocalMachine.install(context, key.orElseThrow(), self.get().offer());
         }
-        long newest =
-                record.machines().stream()
-                        .mapToLong(each -> each.report().keyGeneration())
-                        .max()
-                        .orElse(0);
-        if (newest > keys.generation()
-                && !newKeys
-                && !context.settings().machine().acceptsOlderKeys()) {
+        long newest = record.newest(each -> each.report().keyGeneration(), 0);
+        if (newest > keys.generation() && !newKeys && !context.machine().acceptsOlderKeys()) {
             throw new StartupException(
                     """
                     the data was last served with newer keys (generation %d) than those in %s \
@@ -154,11 +145,7 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
                     again. Put the newest copy of that folder there. If it is lost, start once \
                     with %s, and run 'leme ca replace'\
                     """
-                            .formatted(
-                                    newest,
-                                    context.settings().data().keys(),
-                                    keys.generation(),
-                                    ACCEPT));
+                            .formatted(newest, context.data().keys(), keys.generation(), ACCEPT));
         }
         return keys;
     }

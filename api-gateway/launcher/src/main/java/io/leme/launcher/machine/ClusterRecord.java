@@ -1,5 +1,8 @@
 package io.leme.launcher.machine;
 
+import io.leme.launcher.machine.ClusterStore.Versioned;
+import io.leme.machinery.pki.ClusterKeys;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -7,12 +10,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /// The invitations and machines of a cluster, which the store keeps in one key.
 ///
 /// @param invitations the expiry of each unused token in epoch milliseconds, by its digest
 record ClusterRecord(Map<String, Long> invitations, List<Machine> machines) {
+    static final String KEY = "leme/cluster";
     static final ClusterRecord EMPTY = new ClusterRecord(Map.of(), List.of());
 
     /// @param token digest of the token with which it is joining; empty once it has started
@@ -44,6 +49,24 @@ record ClusterRecord(Map<String, Long> invitations, List<Machine> machines) {
     /// Keys that are sealed for one machine.
     record Offer(long generation, String sealed) {
         static final Offer NONE = new Offer(0, "");
+    }
+
+    static Versioned<ClusterRecord> in(ClusterStore store) throws IOException {
+        return store.read(KEY, ClusterRecord.class, EMPTY);
+    }
+
+    /// The highest generation of keys among the machines, or `least` if that is higher.
+    long newest(ToLongFunction<Machine> generation, long least) {
+        return machines.stream().mapToLong(generation).reduce(least, Math::max);
+    }
+
+    /// Whether keys have been published that are newer than these.
+    boolean hasNewerKeys(ClusterKeys keys) {
+        return find(each -> each.offer().generation() > keys.generation()).isPresent();
+    }
+
+    List<String> names() {
+        return machines.stream().map(Machine::name).toList();
     }
 
     Optional<Machine> find(Predicate<Machine> test) {

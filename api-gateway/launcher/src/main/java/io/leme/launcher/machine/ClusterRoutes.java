@@ -2,7 +2,6 @@ package io.leme.launcher.machine;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
 import io.leme.common.lifecycle.Closer;
@@ -25,10 +24,12 @@ import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 ///
 /// Threads: any.
 public final class ClusterRoutes implements AutoCloseable {
+    private static final String ROOT = "/leme/cluster/";
     private static final Action EVERYTHING = new Action.OnResource("*", "*", "*", "", "", "");
     private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
@@ -46,7 +48,6 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private final MachineContext context;
     private final Closer closer = new Closer();
-    private final LemeClient client;
     private final Revocations revocations;
     private volatile Optional<LocalMachine> local = Optional.empty();
 
@@ -73,74 +74,49 @@ public final class ClusterRoutes implements AutoCloseable {
 
     public ClusterRoutes(MachineContext context, LongSupplier nanoTime) throws IOException {
         this.context = context;
-        if (context.isWritable() && new MachineFiles(context.settings().data()).key().isPresent()) {
+        if (context.isWritable() && context.files().key().isPresent()) {
             var _ = local();
         }
-        this.client = closer.add(context.store().get());
-        this.revocations = closer.add(new Revocations(context, client, nanoTime));
+        this.revocations = closer.add(new Revocations(context, nanoTime));
     }
 
     public ProgramRoutes routes() {
-        return new ProgramRoutes(
-                Map.ofEntries(
-                        Map.entry(
-                                "/leme/cluster/status",
-                                handler("GET", _ -> report().with(LastBackup.read(client)))),
-                        Map.entry("/leme/cluster/invitations", forAdministrators(this::invite)),
-                        Map.entry("/leme/cluster/removals", forAdministrators(this::remove)),
-                        Map.entry(
-                                "/leme/cluster/settings",
-                                forAdministrators(exchange ->
-                                        settings()
-                                                .apply(
-                                                        body(
-                                                                exchange,
-                                                                SettingsChange.Request.class)))),
-                        Map.entry(
-                                "/leme/cluster/settings/show",
-                                forAdministrators(_ -> settings().show())),
-                        Map.entry(
-                                "/leme/cluster/encryption/rotate", forAdministrators(this::rotate)),
-                        Map.entry("/leme/cluster/kubeconfigs", forAdministrators(this::kubeconfig)),
-                        Map.entry("/leme/cluster/certificates", handler("GET", this::certificates)),
-                        Map.entry("/leme/cluster/revocations", forAdministrators(this::revoke)),
-                        Map.entry(
-                                "/leme/cluster/ca/replace",
-                                forAdministrators(_ -> advanceTo(Phase.NEW_KEYS_SIGN))),
-                        Map.entry(
-                                "/leme/cluster/ca/finish",
-                                forAdministrators(_ -> advanceTo(Phase.NO_REPLACEMENT)))),
+        Map<String, Handler> authorized = new HashMap<>();
+        BiConsumer<String, Route> post =
+                (path, route) -> authorized.put(ROOT + path, forAdministrators(route));
+        post.accept("invitations", this::invite);
+        post.accept("removals", this::remove);
+        post.accept("settings", each -> settings().apply(body(each, SettingsChange.Request.class)));
+        post.accept("settings/show", _ -> settings().show());
+        post.accept("encryption/rotate", this::rotate);
+        post.accept("kubeconfigs", this::kubeconfig);
+        post.accept("revocations", this::revoke);
+        post.accept("ca/replace", _ -> advanceTo(Phase.NEW_KEYS_SIGN));
+        post.accept("ca/finish", _ -> advanceTo(Phase.NO_REPLACEMENT));
+        authorized.put(
+                ROOT + "status", handler("GET", _ -> report(LastBackup.read(context.store()))));
+        authorized.put(ROOT + "certificates", handler("GET", this::certificates));
+        Map<String, Handler> open =
                 Map.of(
                         JoinProtocol.GREETING, handler("GET", _ -> greeting()),
                         JoinProtocol.CHECK,
-                                handler(
-                                        "POST",
-                                        exchange -> forApplicant(exchange, Admissions::check)),
+                                handler("POST", each -> forApplicant(each, Admissions::check)),
                         JoinProtocol.JOIN,
-                                handler(
-                                        "POST",
-                                        exchange -> forApplicant(exchange, Admissions::join))),
-                Optional.of(
-                        new ClusterMetrics(
-                                () -> report().counts(), () -> LastBackup.read(client).time())),
-                revocations);
+                                handler("POST", each -> forApplicant(each, Admissions::join)));
+        var metrics =
+                new ClusterMetrics(
+                        () -> report(LastBackup.UNKNOWN).counts(),
+                        () -> LastBackup.read(context.store()).time());
+        return new ProgramRoutes(authorized, open, Optional.of(metrics), revocations);
     }
 
-    private MachinesReport report() {
-        return MachinesReport.of(
-                context.hasLocalMembers(),
-                local.map(LocalMachine::known).orElse(ClusterRecord.EMPTY),
-                local.map(each -> each.keys().phase()).orElse(Phase.NO_REPLACEMENT),
-                local.map(LocalMachine::findings)
-                        .orElseGet(() ->
-                                SharedFindings.remembered(
-                                        context.settings().machine().name(),
-                                        List.copyOf(context.start().remembered()))));
+    private MachinesReport report(LastBackup backup) {
+        return MachinesReport.of(context, local, backup);
     }
 
     private Record greeting() {
         String authorities =
-                PemFiles.certificates(context.authority()).stream()
+                PemFiles.certificates(context.data().authority()).stream()
                         .map(PemFiles::text)
                         .collect(Collectors.joining());
         return new Greeting(authorities, context.clock().millis());
@@ -159,7 +135,7 @@ public final class ClusterRoutes implements AutoCloseable {
 
     /// Why this machine is not ready, although its gateway could serve.
     public Optional<String> fault() {
-        return local.flatMap(each -> each.shared().fault());
+        return local.flatMap(LocalMachine::fault);
     }
 
     private SettingsChange settings() throws IOException {
@@ -186,7 +162,7 @@ public final class ClusterRoutes implements AutoCloseable {
             throw invalid("the server is not of the form https://HOST:PORT");
         }
         // Without a quorum, the roles that have allowed this request may be revoked.
-        var _ = client.maintenance().members(/* linearizable= */ true);
+        var _ = context.store().members();
         var profile = CertificateProfile.person(user.name(), user.groups().toArray(String[]::new));
         var issued = context.keys().kubeconfig(server, profile, lifetime(user.ttlSeconds()));
         userCertificates().record(issued.certificate(), profile);
@@ -210,7 +186,6 @@ public final class ClusterRoutes implements AutoCloseable {
         ClusterRecord record = local.isPresent() ? local().read() : ClusterRecord.EMPTY;
         return new UserCertificates(
                 context,
-                client,
                 revocations,
                 record.without(each -> each.peerUrl().equals(context.peerUrl())).machines());
     }
@@ -287,13 +262,10 @@ public final class ClusterRoutes implements AutoCloseable {
                 byte[] body = RecordJson.write(route.answer(exchange)).getBytes(UTF_8);
                 return Reply.json(Reply.OK, body).with("cache-control", "no-store");
             } catch (StoreException e) {
+                String why = e.code() == ErrorCode.DEADLINE_EXCEEDED ? "no answer" : e.text();
                 throw ApiErrors.of(
                         StatusReason.SERVICE_UNAVAILABLE,
-                        "the store has not confirmed the request (%s); see 'leme status'"
-                                .formatted(
-                                        e.code() == ErrorCode.DEADLINE_EXCEEDED
-                                                ? "no answer"
-                                                : e.text()));
+                        "the store has not confirmed the request (" + why + "); see 'leme status'");
             } catch (IOException | PkiException e) {
                 throw ApiErrors.of(StatusReason.INTERNAL_ERROR, String.valueOf(e.getMessage()));
             }

@@ -11,7 +11,6 @@ import io.leme.launcher.machine.JoinProtocol.Application;
 import io.leme.launcher.machine.JoinProtocol.CheckResult;
 import io.leme.launcher.machine.JoinProtocol.Sealed;
 import io.leme.launcher.machine.JoinProtocol.Welcome;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -23,32 +22,31 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes a data directory that of a new member: gets the cluster's settings and keys for a token.
 /// It changes nothing before all checks have passed, and can be repeated after a crash.
-///
-/// @param portCheck throws if a port is taken
-public record Join(
-        JoinOptions options,
-        MachineFiles files,
-        InstantSource clock,
-        Consumer<JoinOptions.Place> portCheck) {
+public record Join(JoinOptions options, MachineFiles files, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(Join.class);
 
     /// Leaves room for a number.
     private static final int MAX_DEFAULT_NAME_CHARS = 60;
 
-    /// The caller holds the lock of the directory.
+    /// Does nothing without `--join`.
     ///
     /// @throws StartupException if the machine can't join
-    public void run(URI gateway) throws IOException, InterruptedException {
+    public void run() throws IOException, InterruptedException {
+        Optional<URI> gateway = options.gateway();
+        if (gateway.isPresent()) {
+            try (var _ = DirectoryLock.acquire(files.data().lock())) {
+                run(gateway.get());
+            }
+        }
+    }
+
+    private void run(URI gateway) throws IOException, InterruptedException {
         if (isMember()) {
             LOG.info("--join has no effect, because {} belongs to a cluster", files.data().root());
             return;
@@ -75,33 +73,27 @@ public record Join(
 
     private void requireUnusedDirectory(JoinToken token) throws IOException {
         UpDataDirectory data = files.data();
-        List<Path> allowed =
-                new ArrayList<>(
-                        List.of(data.lock(), data.cluster(), data.root().resolve("lost+found")));
+        List<Path> allowed = new ArrayList<>(List.of(data.cluster()));
         options.tokenFile().ifPresent(allowed::add);
-        Path authority = data.keys().resolve("ca.crt");
+        Path authority = data.authority();
         if (files.isJoining()
                 && (Files.notExists(authority)
                         || token.pinnedAmong(PemFiles.certificates(authority)).isPresent())) {
             allowed.add(data.keys());
         }
-        try (Stream<Path> entries = Files.list(data.root())) {
-            if (!entries.allMatch(each -> allowed.contains(each) || each.toFile().isHidden())) {
-                String content =
-                        files.saved()
-                                .map(each -> "the data of member " + each.name())
-                                .orElse("other data");
-                throw new StartupException(
-                        ("%s holds %s; leave out --join to start with it, or name"
-                                        + " another --data-dir for a new member")
-                                .formatted(data.root(), content));
-            }
+        if (data.entryBesides(allowed).isPresent()) {
+            Optional<String> member =
+                    files.saved().map(each -> "the data of member " + each.name());
+            throw new StartupException(
+                    ("%s holds %s; leave out --join to start with it, or name another --data-dir"
+                                    + " for a new member")
+                            .formatted(data.root(), member.orElse("other data")));
         }
     }
 
     private void join(JoinClient client) throws IOException, InterruptedException {
         JoinOptions.Place place = options.place(client.routedAddress());
-        portCheck.accept(place);
+        PortCheck.ofUp(options.line(), place.bindAddress());
         MachineKey key = files.key().orElseGet(MachineKey::create);
         var applicant =
                 new Application(
@@ -144,16 +136,10 @@ public record Join(
 
     private void install(Welcome welcome, Application applicant, JoinToken token)
             throws IOException {
-        files.install(welcome.keys());
-        if (!welcome.encryption().isEmpty()) {
-            AtomicFiles.writeSecret(files.data().encryption(), welcome.encryption());
-            AtomicFiles.syncFolder(files.data().keys());
-        }
-        Map<String, String> paths = new TreeMap<>();
-        welcome.files()
-                .forEach((flag, content) -> paths.put(flag, files.saveInherited(flag, content)));
-        SavedFlags flags =
-                options.saved(welcome.name(), new SavedFlags(Map.of(), welcome.flags(), paths));
+        var cluster =
+                new BackupManifest(
+                        welcome.keys(), welcome.flags(), welcome.files(), welcome.encryption());
+        SavedFlags flags = options.saved(welcome.name(), files.inherit(cluster));
         files.save(
                 new MachineFiles.Saved(
                         welcome.name(),

@@ -32,10 +32,7 @@ record KeyReplacement(MachineContext context, LocalMachine local) {
     }
 
     private static List<String> behind(ClusterRecord record, ClusterKeys own) {
-        long newest =
-                record.machines().stream()
-                        .mapToLong(each -> each.offer().generation())
-                        .reduce(own.generation(), Math::max);
+        long newest = record.newest(each -> each.offer().generation(), own.generation());
         return record.machines().stream()
                 .filter(each ->
                         each.report().keyGeneration() != newest || own.generation() != newest)

@@ -1,13 +1,10 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.Compare;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Operation;
 import io.leme.client.kv.RangeOptions;
-import io.leme.client.kv.Txn;
 import io.leme.gateway.encryption.EncryptionConfig;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
 import io.leme.gateway.encryption.GeneratedKeyFile;
@@ -43,7 +40,7 @@ final class KeyRotation {
 
     private final MachineContext context;
     private final LocalMachine local;
-    private final LemeClient client;
+    private final ClusterStore store;
 
     /// The ID of the published keys under which the secrets are being rewritten.
     private String rewriting = "";
@@ -62,10 +59,10 @@ final class KeyRotation {
     /// @param waitingFor the running machines that have not loaded the keys of this step
     record Progress(Step step, List<String> waitingFor, long rewritten) {}
 
-    KeyRotation(MachineContext context, LocalMachine local, LemeClient client) {
+    KeyRotation(MachineContext context, LocalMachine local) {
         this.context = context;
         this.local = local;
-        this.client = client;
+        this.store = context.store();
     }
 
     /// Takes the next step, if that is possible now.
@@ -73,17 +70,14 @@ final class KeyRotation {
         if (context.settings().simulationApi()) {
             throw Admissions.conflict("the saved states of a simulated cluster need their key");
         }
-        SharedState shared = local.shared();
-        synchronized (shared) {
-            ClusterRecord record = local.read();
-            shared.round(local.keys(), record);
-            shared.requireAllFollow(local.keys(), record);
-            EncryptionConfig config = shared.encryption().configured();
-            List<Entry> providers = providers(config, shared.facts());
-            SharedEncryption.Installed now = shared.encryption().installed();
+        synchronized (local) {
+            local.beginChange();
+            EncryptionConfig config = local.encryption().configured();
+            List<Entry> providers = providers(config, local.facts());
+            SharedEncryption.Installed now = local.encryption().installed();
             LoadedKeys keys = LoadedKeys.of(config);
             List<String> behind =
-                    shared.facts().stream()
+                    local.facts().stream()
                             .filter(each ->
                                     !each.encryption().keys().equals(keys) && each.isRunning())
                             .map(MachineFacts::name)
@@ -96,7 +90,7 @@ final class KeyRotation {
             }
             if (behind.isEmpty() && (now.step() != Step.DONE || request.begin())) {
                 step(now, providers);
-                shared.round(local.keys(), record);
+                local.follow(local.read());
                 return new Progress(
                         now.step() == Step.DONE ? Step.NEW_KEY_READS : now.step(),
                         behind,
@@ -187,23 +181,19 @@ final class KeyRotation {
     /// continues from that machine's step.
     private void publish(List<Entry> providers, Step step) throws IOException {
         var content = new SharedEncryption.Content(GeneratedKeyFile.text(providers), step);
-        var _ = local.shared().encryption().publish(content, local.keys());
+        var _ = local.encryption().publish(content, local.keys());
     }
 
     private void retire(List<Entry> providers) {
         for (Entry provider : providers) {
             if (provider instanceof Entry.Key key) {
-                var _ =
-                        client.kv()
-                                .put(
-                                        ByteSequence.utf8(RetiredKeys.marker(key)),
-                                        ByteSequence.utf8(key.name()));
+                store.put(RetiredKeys.marker(key), key.name());
             }
         }
     }
 
     private String secrets() {
-        return context.settings().gateway().prefix() + "/secrets";
+        return context.settings().gateway().store().prefix() + "/secrets";
     }
 
     /// Works on the store, so that no webhook or policy can keep a secret under its old key.
@@ -219,7 +209,10 @@ final class KeyRotation {
                             ByteSequence.utf8(position.isEmpty() ? prefix + "/" : position + "\0"),
                             ByteSequence.utf8(prefix + "0"));
             List<KeyValue> page =
-                    client.kv().range(rest, RangeOptions.standard().withLimit(PAGE_KEYS)).kvs();
+                    store.client()
+                            .kv()
+                            .range(rest, RangeOptions.standard().withLimit(PAGE_KEYS))
+                            .kvs();
             if (page.isEmpty()) {
                 return true;
             }
@@ -246,8 +239,7 @@ final class KeyRotation {
             var put =
                     Operation.put(
                             secret.key(), ByteSequence.wrap(keys.toStorage(key, plain.value())));
-            var unchanged = Compare.unchangedSince(secret.key(), secret.modRevision());
-            rewritten += client.kv().txn(Txn.when(unchanged).then(put)).succeeded() ? 1 : 0;
+            rewritten += store.writeIfUnchanged(key, secret.modRevision(), put) ? 1 : 0;
         }
     }
 }

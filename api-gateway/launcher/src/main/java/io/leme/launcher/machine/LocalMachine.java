@@ -1,36 +1,33 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
-import io.leme.client.error.StoreException;
-import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.Compare;
-import io.leme.client.kv.KeyValue;
-import io.leme.client.kv.Operation;
-import io.leme.client.kv.Txn;
 import io.leme.client.maintenance.Member;
-import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.encryption.Encryption;
+import io.leme.gateway.encryption.LoadedKeys;
 import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.launcher.machine.ClusterRecord.Offer;
 import io.leme.launcher.machine.ClusterRecord.Report;
+import io.leme.launcher.machine.SharedEncryption.Step;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// This machine's part in its cluster: it keeps its entry in the [ClusterRecord] and its own files
-/// current, and installs the keys that are published for it.
+/// This machine's part in its cluster. It keeps its entry in the [ClusterRecord], its
+/// [MachineFacts] and its own files current, and installs the keys and settings that are published.
 ///
-/// Threads: any.
+/// Threads: any. Changes of settings and encryption keys hold the monitor, so that no round comes
+/// between a read and its write.
 final class LocalMachine implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMachine.class);
-    static final ByteSequence RECORD = ByteSequence.utf8("leme/cluster");
-    private static final int MAX_CONFLICTS = 100;
     private static final Duration ROUND = Duration.ofSeconds(1);
 
     /// Rounds to wait before reporting new keys, because the servers have to reload them first.
@@ -40,65 +37,69 @@ final class LocalMachine implements AutoCloseable {
     private final MachineFiles files;
     private final MachineKey key;
     private final boolean behindNat;
-    private final Closer closer = new Closer();
-    private final LemeClient client;
-    private final SharedState shared;
+    private final Object remembering = new Object();
+    private final ClusterStore store;
+    private final PeriodicTask rounds;
+    private final SharedSettings settings;
+    private final SharedEncryption encryption;
     private final KeyRotation rotation;
     private volatile ClusterKeys keys;
     private volatile Report report;
     private volatile ClusterRecord known = ClusterRecord.EMPTY;
+    private volatile List<MachineFacts> facts = List.of();
+    private volatile Optional<String> fault = Optional.empty();
+    private volatile boolean rotating;
+    private boolean helped;
     private int roundsToReload;
     private List<Member> savedMembers = List.of();
 
-    /// Computes the next record. It may be called several times.
-    interface Change {
-        ClusterRecord apply(ClusterRecord record) throws IOException;
-    }
-
     LocalMachine(MachineContext context) throws IOException {
         this.context = context;
-        this.files = new MachineFiles(context.settings().data());
+        this.files = context.files();
         this.behindNat = !PeerPorts.isLocal(context.peerUrl());
         this.keys = context.keys().shared();
         this.key = files.ensureKey();
-        this.client = closer.add(context.store().get());
-        this.shared = new SharedState(context, client, key.publicKey());
-        this.rotation = new KeyRotation(context, this, client);
-        this.report = new Report(context.gatewayUrl(), keys.generation(), shared.digests());
-        closer.add(PeriodicTask.start("cluster", ROUND, this::round));
+        this.store = context.store();
+        this.settings = new SharedSettings(context);
+        this.encryption = new SharedEncryption(context);
+        this.rotation = new KeyRotation(context, this);
+        this.report = new Report(context.gatewayUrl(), keys.generation(), digests());
+        this.rounds = ClusterStore.poll("cluster", ROUND, this::round);
     }
 
     ClusterKeys keys() {
         return keys;
     }
 
-    SharedState shared() {
-        return shared;
+    SharedSettings settings() {
+        return settings;
+    }
+
+    SharedEncryption encryption() {
+        return encryption;
+    }
+
+    /// The facts that the last round has read. Returning them needs no quorum.
+    List<MachineFacts> facts() {
+        return facts;
+    }
+
+    /// Why this machine is not ready.
+    Optional<String> fault() {
+        return fault;
+    }
+
+    boolean isRotating() {
+        return rotating;
     }
 
     KeyRotation rotation() {
         return rotation;
     }
 
-    long storeBytes() {
-        var maintenance = client.maintenance();
-        return maintenance.status(maintenance.endpoints().getFirst()).size().totalBytes();
-    }
-
     /// The record as it was read last, which needs no quorum.
     ClusterRecord known() {
         return known;
-    }
-
-    /// What needs attention, beyond what the record shows.
-    List<MachinesReport.Finding> findings() {
-        List<MachineFacts> facts = shared.facts();
-        return SharedFindings.of(
-                facts, facts.size() == known.machines().size(), shared.isRotating());
-    }
-
-    List<Member> members() {
-        return client.maintenance().members(/* linearizable= */ true);
     }
 
     /// Adds a member unless there is one at this URL. The store gives it its vote.
@@ -107,16 +108,16 @@ final class LocalMachine implements AutoCloseable {
         if (!urls.contains(peerUrl)) {
             urls.add(peerUrl);
             remember(urls);
-            var _ = client.cluster().add(List.of(peerUrl), /* learner= */ false);
+            var _ = store.client().cluster().add(List.of(peerUrl), /* learner= */ false);
         }
     }
 
-    void removeMember(Member member) {
-        client.cluster().remove(member.id());
+    List<String> peerUrls() {
+        return peerUrls(store.members());
     }
 
-    List<String> peerUrls() {
-        return members().stream().flatMap(member -> member.peerUrls().stream()).toList();
+    private static List<String> peerUrls(List<Member> members) {
+        return members.stream().flatMap(member -> member.peerUrls().stream()).toList();
     }
 
     ClusterRecord read() throws IOException {
@@ -125,45 +126,24 @@ final class LocalMachine implements AutoCloseable {
 
     /// Changes the record, after it has been cleared of removed members and got this machine's
     /// entry.
-    ClusterRecord update(Change change) throws IOException {
-        for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
-            Optional<KeyValue> stored = client.kv().get(RECORD).first();
-            ClusterRecord old = parse(stored);
-            // After the record, so that every machine that had started by then is listed.
-            ClusterRecord next = change.apply(withSelf(old, members()));
-            if (next.equals(old) || swap(stored.map(KeyValue::modRevision).orElse(0L), next)) {
-                known = next;
-                return next;
-            }
-        }
-        throw new IOException("other machines keep changing the cluster's record; try again");
-    }
-
-    /// The record as it is, without this machine's changes.
-    static ClusterRecord stored(LemeClient client) throws IOException {
-        return parse(client.kv().get(RECORD).first());
-    }
-
-    static ClusterRecord parse(Optional<KeyValue> stored) throws IOException {
-        return stored.isEmpty()
-                ? ClusterRecord.EMPTY
-                : RecordJson.read(
-                        stored.get().value().toUtf8(), ClusterRecord.class, RECORD.toUtf8());
+    ClusterRecord update(ClusterStore.Change<ClusterRecord> change) throws IOException {
+        // Reads the members after the record, so that every machine that had started by then is
+        // listed.
+        ClusterRecord next =
+                store.update(
+                        ClusterRecord.KEY,
+                        () -> ClusterRecord.in(store),
+                        old -> change.apply(withSelf(old, store.members())));
+        known = next;
+        return next;
     }
 
     static ClusterKeys install(MachineContext context, MachineKey key, Offer offer)
             throws IOException {
         var next = RecordJson.read(key.open(offer.sealed()), ClusterKeys.class, "an offer of keys");
-        context.keys().replace(() -> new MachineFiles(context.settings().data()).install(next));
+        context.keys().replace(() -> context.files().install(next));
         LOG.info("Installed the cluster's {}", next);
         return next;
-    }
-
-    private boolean swap(long revision, ClusterRecord next) throws IOException {
-        var put = Operation.put(RECORD, ByteSequence.utf8(RecordJson.write(next)));
-        return client.kv()
-                .txn(Txn.when(Compare.unchangedSince(RECORD, revision)).then(put))
-                .succeeded();
     }
 
     /// The entry of a machine that is moving has the name of its member, but not its URL. It stays,
@@ -171,11 +151,8 @@ final class LocalMachine implements AutoCloseable {
     private ClusterRecord withSelf(ClusterRecord record, List<Member> members) {
         List<String> names = members.stream().map(Member::name).toList();
         List<String> others =
-                members.stream()
-                        .flatMap(each -> each.peerUrls().stream())
-                        .filter(url -> !url.equals(context.peerUrl()))
-                        .toList();
-        String name = context.settings().machine().name();
+                peerUrls(members).stream().filter(url -> !url.equals(context.peerUrl())).toList();
+        String name = context.machine().name();
         return record.without(each ->
                         each.hasStarted()
                                 && !others.contains(each.peerUrl())
@@ -202,55 +179,153 @@ final class LocalMachine implements AutoCloseable {
     private void round() throws IOException {
         roundsToReload = Math.max(0, roundsToReload - 1);
         long used = roundsToReload == 0 ? keys.generation() : report.keyGeneration();
-        report = new Report(context.gatewayUrl(), used, shared.digests());
-        try {
-            Offer offer = offerIn(read());
-            if (offer.generation() > keys.generation()) {
-                keys = install(context, key, offer);
-                roundsToReload = RELOAD_ROUNDS;
+        report = new Report(context.gatewayUrl(), used, digests());
+        Offer offer = offerIn(read());
+        if (offer.generation() > keys.generation()) {
+            keys = install(context, key, offer);
+            roundsToReload = RELOAD_ROUNDS;
+        }
+        List<Member> members = store.members();
+        remember(peerUrls(members));
+        if (!members.equals(savedMembers)) {
+            files.saveClientUrls(
+                    members.stream().flatMap(each -> each.clientUrls().stream()).toList());
+            savedMembers = members;
+        }
+        follow(known);
+    }
+
+    /// The digests that machines compare, under the names of release 0.5.
+    private synchronized Map<String, String> digests() throws IOException {
+        Map<String, String> digests = new TreeMap<>(settings.loaded());
+        if (context.settings().encryption().generated()) {
+            String hash =
+                    context.encryption()
+                            .get()
+                            .map(Encryption::configuration)
+                            .orElseGet(encryption::configured)
+                            .hash();
+            if (!hash.isEmpty()) {
+                digests.put("pki/encryption.yaml", hash.replace("sha256:", ""));
             }
-            List<Member> members = members();
-            remember(members.stream().flatMap(each -> each.peerUrls().stream()).toList());
-            if (!members.equals(savedMembers)) {
-                files.saveClientUrls(
-                        members.stream().flatMap(each -> each.clientUrls().stream()).toList());
-                savedMembers = members;
+        }
+        return digests;
+    }
+
+    /// Installs what is published, and reports the facts of this machine.
+    synchronized void follow(ClusterRecord record) throws IOException {
+        settings.follow(keys);
+        encryption.follow(keys);
+        rotating = encryption.installed().step() != Step.DONE;
+        Optional<Encryption> gateway = context.encryption().get();
+        if (gateway.isEmpty()) {
+            return;
+        }
+        if (context.settings().encryption().generated()) {
+            gateway.get().reload();
+        }
+        String name = context.machine().name();
+        LoadedKeys loaded = LoadedKeys.of(gateway.get().configuration());
+        List<MachineFacts> all = MachineFacts.readAll(store);
+        fault = SharedEncryption.fault(name, loaded, all);
+        var own =
+                new MachineFacts(
+                        name,
+                        key.publicKey(),
+                        context.gatewayUrl(),
+                        settings.facts(),
+                        new MachineFacts.Encryption(
+                                loaded,
+                                SharedEncryption.changeOf(name, loaded, all),
+                                context.settings().encryption().generated(),
+                                fault.orElse(""),
+                                false));
+        if (!all.contains(own)) {
+            own.writeTo(store);
+            all = MachineFacts.readAll(store);
+        }
+        for (MachineFacts each : all) {
+            if (!record.names().contains(each.name())) {
+                each.deleteFrom(store);
             }
-            shared.round(keys, known);
-        } catch (StoreException unavailable) {
-            // The member and the gateway report an outage.
-            LOG.debug("The cluster's record can't be read", unavailable);
+        }
+        facts = all.stream().filter(each -> record.find(each::isOf).isPresent()).toList();
+        helpWaiting(own);
+    }
+
+    /// Publishes hand-edited keys once all running machines have them, so that a machine that was
+    /// off gets them too.
+    private void helpWaiting(MachineFacts own) throws IOException {
+        boolean needed =
+                facts.stream()
+                        .anyMatch(
+                                each -> each.encryption().waits() && each.encryption().generated());
+        if (needed
+                && !helped
+                && !rotating
+                && own.encryption().generated()
+                && !own.encryption().keys().fingerprints().isEmpty()
+                && LoadedKeys.of(encryption.configured()).equals(own.encryption().keys())
+                && facts.stream()
+                        .allMatch(each ->
+                                each.encryption().keys().equals(own.encryption().keys())
+                                        || !each.isRunning())) {
+            String text = Files.readString(context.data().encryption());
+            var _ = encryption.publish(new SharedEncryption.Content(text, Step.DONE), keys);
+            helped = true;
+        }
+        helped &= needed;
+    }
+
+    /// Catches up, and refuses a change that some machine would never get.
+    void beginChange() throws IOException {
+        ClusterRecord record = read();
+        follow(record);
+        for (ClusterRecord.Machine machine : record.machines()) {
+            if (facts.stream().noneMatch(each -> each.isOf(machine))) {
+                throw Admissions.conflict(
+                        machine.name()
+                                + " has an earlier release, or has not started yet; upgrade, start"
+                                + " or remove it");
+            }
+        }
+        if (keys.phase() == ClusterKeys.Phase.OLD_KEYS_SIGN) {
+            throw Admissions.conflict(
+                    "the CA is being replaced; first run 'leme ca replace' again");
         }
     }
 
-    private synchronized void remember(List<String> memberUrls) throws IOException {
-        MachineSettings machine = context.settings().machine();
-        List<String> peers =
-                memberUrls.stream().filter(url -> !url.equals(context.peerUrl())).toList();
-        Optional<MachineFiles.Saved> old = files.saved();
-        if (context.whySingle().isPresent()
-                || (old.isEmpty() && peers.isEmpty() && !machine.forced())) {
-            return;
-        }
-        String token = old.map(MachineFiles.Saved::token).orElse("");
-        var next =
-                new MachineFiles.Saved(
-                        machine.name(),
-                        context.peerUrl(),
-                        behindNat,
-                        token,
-                        peers,
-                        // A start that leaves the workers alone must not forget their flags.
-                        old.filter(_ -> context.settings().pausesWorkers())
-                                .map(MachineFiles.Saved::flags)
-                                .orElse(context.start().toRemember()));
-        if (!old.equals(Optional.of(next))) {
-            files.save(next);
+    /// Has a lock of its own, because a change of settings holds the monitor for long.
+    private void remember(List<String> memberUrls) throws IOException {
+        synchronized (remembering) {
+            MachineSettings machine = context.machine();
+            List<String> peers =
+                    memberUrls.stream().filter(url -> !url.equals(context.peerUrl())).toList();
+            Optional<MachineFiles.Saved> old = files.saved();
+            if (context.whySingle().isPresent()
+                    || (old.isEmpty() && peers.isEmpty() && !machine.forced())) {
+                return;
+            }
+            String token = old.map(MachineFiles.Saved::token).orElse("");
+            var next =
+                    new MachineFiles.Saved(
+                            machine.name(),
+                            context.peerUrl(),
+                            behindNat,
+                            token,
+                            peers,
+                            // A start that leaves the workers alone must not forget their flags.
+                            old.filter(_ -> context.settings().pausesWorkers())
+                                    .map(MachineFiles.Saved::flags)
+                                    .orElse(context.start().toRemember()));
+            if (!old.equals(Optional.of(next))) {
+                files.save(next);
+            }
         }
     }
 
     @Override
     public void close() {
-        closer.close();
+        rounds.close();
     }
 }

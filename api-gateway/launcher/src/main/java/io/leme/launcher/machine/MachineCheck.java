@@ -32,9 +32,7 @@ public final class MachineCheck {
         }
         files.finishInstallation();
         Optional<MachineFiles.Saved> saved = files.savedWithPeers();
-        // The store ignores a flag that was left on, so such a start gets the usual checks.
-        if (settings.machine().forced()
-                && Files.notExists(data.store().resolve("force-new-cluster.done"))) {
+        if (settings.forcesNewCluster()) {
             if (!hasStore) {
                 throw new StartupException(
                         "--force-new-cluster: there is no store in " + data.root());
@@ -73,7 +71,6 @@ public final class MachineCheck {
 
     /// Members that still run could go on as a second cluster, which the same clients trust.
     private static void requireSoleSurvivor(List<String> peers) {
-
         for (String peer : peers) {
             if (PeerPorts.speaksTls(peer)) {
                 throw new StartupException(
@@ -119,7 +116,7 @@ public final class MachineCheck {
             throw new StartupException(
                     e.getMessage() + "; copy that file from another machine of the cluster", e);
         }
-        if (settings.gateway().makesKey() && Files.notExists(settings.data().encryption())) {
+        if (settings.makesKey() && Files.notExists(settings.data().encryption())) {
             throw new StartupException(
                     "--encrypt-secrets: "
                             + settings.data().encryption()

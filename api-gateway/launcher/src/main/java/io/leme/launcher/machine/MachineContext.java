@@ -1,7 +1,7 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
 import io.leme.gateway.encryption.Encryption;
+import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
@@ -10,7 +10,6 @@ import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -22,7 +21,6 @@ import java.util.function.Supplier;
 ///
 /// @param rehearsal whether the store was restored with `--rehearsal`
 /// @param gatewayPort the one that was opened
-/// @param store opens a client that may write
 /// @param encryption of the gateway; empty until that serves
 public record MachineContext(
         StartFlags start,
@@ -30,7 +28,7 @@ public record MachineContext(
         int gatewayPort,
         Keys keys,
         Checks checks,
-        Supplier<LemeClient> store,
+        ClusterStore store,
         Supplier<Optional<Encryption>> encryption,
         InstantSource clock,
         SecureRandom random) {
@@ -63,6 +61,18 @@ public record MachineContext(
         return start.settings();
     }
 
+    UpDataDirectory data() {
+        return settings().data();
+    }
+
+    MachineSettings machine() {
+        return settings().machine();
+    }
+
+    MachineFiles files() {
+        return new MachineFiles(data());
+    }
+
     /// The same, once the gateway has opened its port.
     public MachineContext with(int port, Supplier<Optional<Encryption>> ofGateway) {
         return new MachineContext(
@@ -79,8 +89,7 @@ public record MachineContext(
 
     /// That of the load balancer if there is one, or else [#gatewayUrl].
     String clusterUrl() {
-        return settings()
-                .machine()
+        return machine()
                 .loadBalancer()
                 .map(host -> "https://" + (host.contains(":") ? host : host + ":" + gatewayPort))
                 .orElseGet(this::gatewayUrl);
@@ -90,12 +99,8 @@ public record MachineContext(
         return settings().advertisedUrl(settings().peerPort());
     }
 
-    Path authority() {
-        return settings().data().keys().resolve("ca.crt");
-    }
-
     boolean hasLocalMembers() {
-        return Files.exists(settings().data().members());
+        return Files.exists(data().members());
     }
 
     /// Why no other machine can join.
@@ -103,15 +108,15 @@ public record MachineContext(
         if (hasLocalMembers()) {
             return Optional.of("the members of 'leme up --members' are fixed, and on one machine");
         }
-        if (Files.exists(settings().data().backupMarker())) {
+        if (Files.exists(data().backupMarker())) {
             return Optional.of(
                     "this is a copy from --from; use 'leme snapshot restore --up-data-dir'");
         }
-        Optional<String> flag = settings().machine().singleMachineFlag();
+        Optional<String> flag = machine().singleMachineFlag();
         if (flag.isPresent()) {
             return Optional.of("start 'leme up' again without " + flag.get());
         }
-        if (settings().machine().address().isEmpty()) {
+        if (machine().address().isEmpty()) {
             return Optional.of(
                     "start 'leme up' again with a --bind-address that other machines reach");
         }

@@ -1,13 +1,8 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.KeyRange;
-import io.leme.client.kv.KeyValue;
-import io.leme.client.kv.RangeOptions;
 import io.leme.gateway.encryption.LoadedKeys;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 
 /// The settings and encryption keys that a machine has loaded. Each machine keeps them current
@@ -44,29 +39,16 @@ record MachineFacts(
     record Encryption(
             LoadedKeys keys, long change, boolean generated, String fault, boolean waits) {}
 
-    static List<MachineFacts> readAll(LemeClient client) throws IOException {
-        List<MachineFacts> all = new ArrayList<>();
-        for (KeyValue each :
-                client.kv()
-                        .range(KeyRange.prefix(ByteSequence.utf8(PREFIX)), RangeOptions.standard())
-                        .kvs()) {
-            all.add(
-                    RecordJson.read(
-                            each.value().toUtf8(), MachineFacts.class, each.key().toUtf8()));
-        }
-        return all;
+    static List<MachineFacts> readAll(ClusterStore store) throws IOException {
+        return store.list(PREFIX, MachineFacts.class);
     }
 
-    void writeTo(LemeClient client) throws IOException {
-        var _ = client.kv().put(key(), ByteSequence.utf8(RecordJson.write(this)));
+    void writeTo(ClusterStore store) throws IOException {
+        store.put(PREFIX + name, RecordJson.write(this));
     }
 
-    void deleteFrom(LemeClient client) {
-        var _ = client.kv().delete(key());
-    }
-
-    private ByteSequence key() {
-        return ByteSequence.utf8(PREFIX + name);
+    void deleteFrom(ClusterStore store) {
+        var _ = store.client().kv().delete(ByteSequence.utf8(PREFIX + name));
     }
 
     boolean isOf(ClusterRecord.Machine machine) {

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 
 /// The files in `cluster/` of a data directory. Each is durable when it has been written.
 public record MachineFiles(UpDataDirectory data) {
+    static final String FLAGS_IN_FORCE = "flags-in-force.json";
     private static final String MACHINE = "machine.json";
     private static final String FLAGS = "flags.json";
     private static final String KEY = "machine.key";
@@ -53,7 +54,7 @@ public record MachineFiles(UpDataDirectory data) {
     }
 
     void save(Saved saved) throws IOException {
-        write(MACHINE, RecordJson.write(saved));
+        write(MACHINE, saved);
     }
 
     boolean hasJoined() throws IOException {
@@ -68,7 +69,7 @@ public record MachineFiles(UpDataDirectory data) {
     }
 
     void save(Installed settings) throws IOException {
-        write(SETTINGS, RecordJson.write(settings));
+        write(SETTINGS, settings);
     }
 
     /// Stores the files of settings under their digests, so that none changes while it is in force.
@@ -115,7 +116,7 @@ public record MachineFiles(UpDataDirectory data) {
     }
 
     void save(SharedEncryption.Installed encryption) throws IOException {
-        write(ENCRYPTION, RecordJson.write(encryption));
+        write(ENCRYPTION, encryption);
     }
 
     /// Those of the last start, if this machine has had peers or real nodes.
@@ -125,7 +126,7 @@ public record MachineFiles(UpDataDirectory data) {
     }
 
     public void saveFlags(SavedFlags flags) throws IOException {
-        write(FLAGS, RecordJson.write(flags));
+        write(FLAGS, flags);
     }
 
     /// Lets `leme status` find the other members while this one is down.
@@ -150,7 +151,7 @@ public record MachineFiles(UpDataDirectory data) {
     }
 
     void save(MachineKey key) throws IOException {
-        write(KEY, RecordJson.write(key));
+        write(KEY, key);
     }
 
     /// Whether a join has begun, and the cluster may know of it.
@@ -173,16 +174,27 @@ public record MachineFiles(UpDataDirectory data) {
         Files.delete(data.cluster());
     }
 
-    /// Stores the file of an inherited flag, and returns its path in the data directory.
-    String saveInherited(String flag, byte[] content) {
-        String name = "inherited" + flag.substring(1).replaceAll("[^a-z0-9]", "-");
-        AtomicFiles.writeSecret(data.cluster().resolve(name), content);
-        return data.root().relativize(data.cluster().resolve(name)).toString();
+    /// Stores the keys and files of a cluster or its backup, and returns the flags that name them.
+    SavedFlags inherit(BackupManifest cluster) throws IOException {
+        install(cluster.keys());
+        if (!cluster.encryption().isEmpty()) {
+            AtomicFiles.writeSecret(data.encryption(), cluster.encryption());
+            AtomicFiles.syncFolder(data.keys());
+        }
+        Map<String, String> paths = new TreeMap<>();
+        cluster.files()
+                .forEach((flag, content) -> {
+                    String name = "inherited" + flag.substring(1).replaceAll("[^a-z0-9]", "-");
+                    AtomicFiles.writeSecret(data.cluster().resolve(name), content);
+                    paths.put(
+                            flag, data.root().relativize(data.cluster().resolve(name)).toString());
+                });
+        return new SavedFlags(Map.of(), cluster.flags(), paths);
     }
 
     /// Replaces the shared keys, all or none.
     void install(ClusterKeys keys) throws IOException {
-        write(INCOMING_KEYS, RecordJson.write(keys));
+        write(INCOMING_KEYS, keys);
         finishInstallation();
     }
 
@@ -195,12 +207,16 @@ public record MachineFiles(UpDataDirectory data) {
         }
     }
 
-    private <T extends Record> Optional<T> read(String name, Class<T> type) throws IOException {
+    <T extends Record> Optional<T> read(String name, Class<T> type) throws IOException {
         Path file = data.cluster().resolve(name);
         return Files.exists(file)
                 ? Optional.of(
                         RecordJson.read(new String(Files.readAllBytes(file), UTF_8), type, file))
                 : Optional.empty();
+    }
+
+    void write(String name, Record value) throws IOException {
+        write(name, RecordJson.write(value));
     }
 
     private void write(String name, String text) {

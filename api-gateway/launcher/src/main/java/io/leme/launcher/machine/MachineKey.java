@@ -25,6 +25,9 @@ record MachineKey(String publicKey, String privateKey) {
     private static final String CURVE = "X25519";
     private static final int KEY_BYTES = 32;
 
+    /// It can be constant, because a key encrypts only one text.
+    private static final byte[] NONCE = new byte[12];
+
     static MachineKey create() {
         try {
             KeyPair pair = KeyPairGenerator.getInstance(CURVE).generateKeyPair();
@@ -45,7 +48,8 @@ record MachineKey(String publicKey, String privateKey) {
                     KEM.getInstance("DHKEM")
                             .newEncapsulator(receiver)
                             .encapsulate(0, KEY_BYTES, "AES");
-            byte[] sealed = cipher(Cipher.ENCRYPT_MODE, secret.key()).doFinal(text.getBytes(UTF_8));
+            byte[] sealed =
+                    cipher(Cipher.ENCRYPT_MODE, secret.key(), NONCE).doFinal(text.getBytes(UTF_8));
             return encode(secret.encapsulation()) + "." + encode(sealed);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("the public key of a machine is malformed", e);
@@ -62,16 +66,16 @@ record MachineKey(String publicKey, String privateKey) {
                     KEM.getInstance("DHKEM")
                             .newDecapsulator(own)
                             .decapsulate(parts.getFirst(), 0, KEY_BYTES, "AES");
-            return new String(cipher(Cipher.DECRYPT_MODE, secret).doFinal(parts.getLast()), UTF_8);
+            return new String(
+                    cipher(Cipher.DECRYPT_MODE, secret, NONCE).doFinal(parts.getLast()), UTF_8);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw new IOException("the cluster's keys were not sealed for this machine", e);
         }
     }
 
-    /// The nonce can be constant, because a key encrypts only one text.
-    private static Cipher cipher(int mode, SecretKey key) throws GeneralSecurityException {
+    static Cipher cipher(int mode, SecretKey key, byte[] nonce) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, key, new GCMParameterSpec(128, new byte[12]));
+        cipher.init(mode, key, new GCMParameterSpec(128, nonce));
         return cipher;
     }
 

@@ -2,14 +2,12 @@ package io.leme.launcher.machine;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.machine.ClusterRecord.Machine;
-import io.leme.machinery.pki.ClusterKeys.Phase;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// What `leme status` can learn only from `leme up`.
@@ -50,69 +48,24 @@ record MachinesReport(
         }
     }
 
+    /// @param machine empty if this one stores nothing about its cluster
     static MachinesReport of(
-            boolean local, ClusterRecord record, Phase phase, List<Finding> further) {
-        List<Machine> started = record.machines().stream().filter(Machine::hasStarted).toList();
-        List<Finding> problems = new ArrayList<>();
-        for (Machine machine : record.machines()) {
-            if (!machine.hasStarted()) {
-                problems.add(
-                        new Finding(
-                                Kind.UNFINISHED_JOIN,
-                                machine.name() + " has not finished joining.",
-                                "Repeat its 'leme up --join', or run 'leme member remove %s'."
-                                        .formatted(machine.name())));
-            } else if (!differences(started.getFirst(), machine).isEmpty()) {
-                problems.add(
-                        new Finding(
-                                Kind.DIFFERENT_SETTINGS,
-                                "%s and %s differ in %s."
-                                        .formatted(
-                                                started.getFirst().name(),
-                                                machine.name(),
-                                                differences(started.getFirst(), machine)),
-                                "Publish the right ones with 'leme settings set', and restart the"
-                                        + " machines in turn. One that is off gets them when it"
-                                        + " starts."));
-            }
-        }
-        if (phase != Phase.NO_REPLACEMENT) {
-            problems.add(
-                    new Finding(
-                            Kind.CA_REPLACEMENT,
-                            "The CA is being replaced, and the old one is still trusted.",
-                            phase == Phase.OLD_KEYS_SIGN
-                                    ? "Run 'leme ca replace' again."
-                                    : "Give clients new credentials, then run 'leme ca finish'."));
-        }
-        problems.addAll(further);
-        return new MachinesReport(
-                local,
-                started.stream()
+            MachineContext context, Optional<LocalMachine> machine, LastBackup backup) {
+        ClusterRecord record = machine.map(LocalMachine::known).orElse(ClusterRecord.EMPTY);
+        List<Entry> started =
+                record.machines().stream()
+                        .filter(Machine::hasStarted)
                         .map(each -> new Entry(each.name(), each.report().gateway()))
-                        .toList(),
-                problems,
-                LastBackup.UNKNOWN);
-    }
-
-    MachinesReport with(LastBackup last) {
-        return new MachinesReport(local, machines, problems, last);
+                        .toList();
+        return new MachinesReport(
+                context.hasLocalMembers(), started, ClusterFindings.of(context, machine), backup);
     }
 
     /// The number of problems of every kind, by its label.
     Map<String, Long> counts() {
-        return Stream.of(Kind.values())
-                .collect(
-                        Collectors.toMap(
-                                Kind::label,
-                                kind ->
-                                        problems.stream()
-                                                .filter(each -> each.kind() == kind)
-                                                .count()));
-    }
-
-    private static String differences(Machine one, Machine other) {
-        return String.join(
-                ", ", SavedFlags.differences(one.report().settings(), other.report().settings()));
+        Map<String, Long> counts = new TreeMap<>();
+        Stream.of(Kind.values()).forEach(kind -> counts.put(kind.label(), 0L));
+        problems.forEach(each -> counts.merge(each.kind().label(), 1L, Long::sum));
+        return counts;
     }
 }

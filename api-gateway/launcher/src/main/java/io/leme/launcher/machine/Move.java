@@ -43,11 +43,22 @@ public record Move(UpDataDirectory data) {
         });
     }
 
-    /// Records the new address in the data directory. The caller holds the directory's lock.
+    /// Records the new address in the data directory, if the command line has `--moved`.
     ///
-    /// @param movedPeers the new peer URLs of other members
     /// @throws StartupException if the original answers
-    public void begin(UpSettings settings, List<String> movedPeers) throws IOException {
+    void begin(UpSettings settings, MoveOptions options) throws IOException {
+        if (options.isMoved()) {
+            List<String> movedPeers = options.peerUrls(settings);
+            if (!settings.inMemory() && Files.exists(data.cluster())) {
+                try (var _ = DirectoryLock.acquire(data.lock())) {
+                    begin(settings, movedPeers);
+                }
+            }
+        }
+    }
+
+    /// @param movedPeers the new peer URLs of other members
+    private void begin(UpSettings settings, List<String> movedPeers) throws IOException {
         var files = new MachineFiles(data);
         Optional<MachineFiles.Saved> member = member();
         String url = settings.advertisedUrl(settings.peerPort());
@@ -66,7 +77,7 @@ public record Move(UpDataDirectory data) {
                     "--moved needs a --bind-address of this machine, and a fixed --peer-port");
         }
         if (!movedPeers.contains(saved.peerUrl())
-                && PeerPorts.isMember(saved.peerUrl(), data.keys().resolve("ca.crt"))) {
+                && PeerPorts.isMember(saved.peerUrl(), data.authority())) {
             throw new StartupException(
                     ("--moved: member %s is still running at %s; stop it first. If another member"
                                     + " has that address now, name it in --moved-peers")

@@ -3,6 +3,7 @@ package io.leme.launcher.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.machinery.pki.ClientTls;
+import io.leme.machinery.pki.IssuerCheck;
 import io.leme.machinery.pki.PemFiles;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Checks the paths between peer ports before a member depends on them.
-final class PeerPorts {
+public final class PeerPorts {
     private static final Logger LOG = LoggerFactory.getLogger(PeerPorts.class);
     private static final int TIMEOUT_MILLIS = 3000;
 
@@ -74,7 +74,7 @@ final class PeerPorts {
         }
     }
 
-    static boolean isOpen(String url) {
+    public static boolean isOpen(String url) {
         return check(url, _ -> true);
     }
 
@@ -86,19 +86,12 @@ final class PeerPorts {
     /// Whether the server at the URL has a certificate from one of the CAs in the file.
     static boolean isMember(String url, Path authorities) {
         List<X509Certificate> trusted = PemFiles.certificates(authorities);
-        return shows(url, shown -> trusted.stream().anyMatch(each -> isSignedBy(shown, each)));
+        return shows(
+                url,
+                shown -> trusted.stream().anyMatch(each -> IssuerCheck.isIssuedBy(shown, each)));
     }
 
-    private static boolean isSignedBy(Certificate certificate, X509Certificate authority) {
-        try {
-            certificate.verify(authority.getPublicKey());
-            return true;
-        } catch (GeneralSecurityException _) {
-            return false;
-        }
-    }
-
-    private static boolean shows(String url, Predicate<Certificate> test) {
+    private static boolean shows(String url, Predicate<X509Certificate> test) {
         return check(
                 url,
                 socket -> {
@@ -106,7 +99,9 @@ final class PeerPorts {
                     try (var tls =
                             (SSLSocket) factory.createSocket(socket, "", socket.getPort(), true)) {
                         tls.startHandshake();
-                        return Stream.of(tls.getSession().getPeerCertificates()).anyMatch(test);
+                        return Stream.of(tls.getSession().getPeerCertificates())
+                                .map(X509Certificate.class::cast)
+                                .anyMatch(test);
                     }
                 });
     }

@@ -1,17 +1,9 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
-import io.leme.client.error.StoreException;
-import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.Compare;
-import io.leme.client.kv.KeyRange;
-import io.leme.client.kv.KeyValue;
+import io.grpc.Status;
 import io.leme.client.kv.Operation;
-import io.leme.client.kv.RangeOptions;
-import io.leme.client.kv.Txn;
 import io.leme.gateway.authn.RevocationCheck;
-import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
+import io.leme.launcher.machine.ClusterStore.Versioned;
 import io.leme.machinery.pki.CertificateSubject;
 import io.leme.machinery.pki.IssuerCheck;
 import io.leme.machinery.pki.PemFiles;
@@ -27,13 +19,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,15 +32,13 @@ import org.slf4j.LoggerFactory;
 /// Threads: any.
 final class Revocations implements RevocationCheck.Source, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Revocations.class);
-    private static final ByteSequence KEY = ByteSequence.utf8("leme/cluster/revocations");
+    private static final String KEY = "leme/cluster/revocations";
     private static final Duration MAX_ROUND = Duration.ofSeconds(1);
-    private static final int MAX_CONFLICTS = 100;
 
     /// Short, so that a read that is lost with a leader can be repeated in time.
-    private static final long READ_SECONDS = 3;
+    private static final int READ_SECONDS = 3;
 
     private final MachineContext context;
-    private final LemeClient client;
     private final LongSupplier nanoTime;
     private final long maxAgeNanos;
     private final PeriodicTask rounds;
@@ -63,7 +49,7 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
     private volatile @Nullable Copy copy;
 
     /// @param readNanos when the read began
-    private record Copy(RevocationList list, long revision, long readNanos) {}
+    private record Copy(RevocationList list, long readNanos) {}
 
     private record Check(Revocations source, String serial, String user, long signedMillis)
             implements RevocationCheck {
@@ -81,20 +67,19 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
         }
     }
 
-    Revocations(MachineContext context, LemeClient client, LongSupplier nanoTime) {
+    Revocations(MachineContext context, LongSupplier nanoTime) {
         this.context = context;
-        this.client = client;
         this.nanoTime = nanoTime;
         Duration maxAge = context.settings().api().maxRuleAge();
         // The last tenth is the time in which open connections are closed.
         this.maxAgeNanos = maxAge.isZero() ? Long.MAX_VALUE : maxAge.toNanos() / 10 * 9;
         try {
-            round();
+            ClusterStore.attempt("revocations", this::round);
         } catch (IOException e) {
             LOG.warn("The certificates of users are refused: {}", e.getMessage());
         }
         var pause = Duration.ofNanos(Math.min(MAX_ROUND.toNanos(), maxAgeNanos / 4));
-        this.rounds = PeriodicTask.start("revocations", pause, this::round);
+        this.rounds = ClusterStore.poll("revocations", pause, this::round);
     }
 
     static String serial(BigInteger number) {
@@ -108,7 +93,7 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
 
     /// The signer CAs that are trusted now; none before the first certificate.
     List<X509Certificate> signers() {
-        Path file = context.settings().data().keys().resolve("signer/ca.crt");
+        Path file = context.data().keys().resolve("signer/ca.crt");
         List<X509Certificate> current =
                 Files.exists(file) ? PemFiles.certificates(file) : List.of();
         signers.addAll(current);
@@ -144,51 +129,27 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
 
     /// Reads the list from the store, and enforces it from now on.
     RevocationList refresh() throws IOException {
-        return read().list();
+        return read().value();
     }
 
     /// Changes the list, in one transaction with other operations.
-    ///
-    /// @param change may be called several times
-    RevocationList update(UnaryOperator<RevocationList> change, Operation... others)
+    RevocationList update(ClusterStore.Change<RevocationList> change, Operation... others)
             throws IOException {
-        for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
-            Copy old = read();
-            RevocationList next = change.apply(old.list());
-            Txn txn = Txn.when(Compare.unchangedSince(KEY, old.revision())).then(others);
-            if (!next.equals(old.list())) {
-                txn = txn.then(Operation.put(KEY, ByteSequence.utf8(RecordJson.write(next))));
-            }
-            if (client.kv().txn(txn).succeeded()) {
-                return next;
-            }
-        }
-        throw new IOException("other machines keep changing the revocations; try again");
+        return context.store().update(KEY, this::read, change, others);
     }
 
     /// Synchronized, so that no older answer replaces a newer one.
-    private synchronized Copy read() throws IOException {
+    private synchronized Versioned<RevocationList> read() throws IOException {
         long start = nanoTime.getAsLong();
-        Optional<KeyValue> stored;
-        try {
-            stored =
-                    client.kv()
-                            .rangeAsync(KeyRange.single(KEY), RangeOptions.standard())
-                            .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
-                            .join()
-                            .first();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof StoreException failure
-                    ? failure
-                    : ApiErrors.serviceUnavailable("the store does not answer; see 'leme status'");
-        }
-        RevocationList list =
-                stored.isEmpty()
-                        ? RevocationList.EMPTY
-                        : RecordJson.read(
-                                stored.get().value().toUtf8(), RevocationList.class, KEY.toUtf8());
-        var read = new Copy(list, stored.map(KeyValue::modRevision).orElse(0L), start);
-        copy = read;
+        var read =
+                context.store()
+                        .read(
+                                KEY,
+                                RevocationList.class,
+                                RevocationList.EMPTY,
+                                /* serializable= */ false,
+                                READ_SECONDS);
+        copy = new Copy(read.value(), start);
         return read;
     }
 
@@ -197,21 +158,16 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
         if (signers.isEmpty()) {
             return;
         }
-        String name = context.settings().machine().name();
-        try {
-            Copy read = read();
-            if (read.revision() != 0 && !read.list().confirmedBy().contains(name) && hasPeers()) {
-                var _ = update(list -> list.withConfirmation(name));
-            }
-        } catch (StoreException | ApiException unavailable) {
-            // The member and the gateway report an outage.
-            LOG.debug("The revocations can't be read or confirmed", unavailable);
+        String name = context.machine().name();
+        Versioned<RevocationList> read = read();
+        if (read.revision() != 0 && !read.value().confirmedBy().contains(name) && hasPeers()) {
+            var _ = update(list -> list.withConfirmation(name));
         }
     }
 
     /// Whether other machines may wait for this gateway's confirmation, even if it is read-only.
     private boolean hasPeers() throws IOException {
-        return new MachineFiles(context.settings().data()).savedWithPeers().isPresent();
+        return context.files().savedWithPeers().isPresent();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,39 +39,28 @@ record SettingsChange(MachineContext context, LocalMachine local) {
     record Overview(Map<String, List<String>> flags, String id, List<MachineFacts> machines) {}
 
     Overview show() throws IOException {
-        SharedState shared = local.shared();
-        synchronized (shared) {
-            shared.round(local.keys(), local.read());
-            SavedFlags current = shared.settings().current();
+        synchronized (local) {
+            local.follow(local.read());
+            SavedFlags current = local.settings().current();
             Map<String, List<String>> flags = new TreeMap<>(current.shared());
+            Path root = context.data().root();
             current.files()
                     .forEach((flag, file) ->
-                            flags.put(
-                                    flag,
-                                    List.of(
-                                            context.settings()
-                                                    .data()
-                                                    .root()
-                                                    .resolve(file)
-                                                    .toString())));
-            return new Overview(flags, shared.settings().facts().seen(), shared.facts());
+                            flags.put(flag, List.of(root.resolve(file).toString())));
+            return new Overview(flags, local.settings().facts().seen(), local.facts());
         }
     }
 
     Result apply(Request request) throws IOException {
-        context.settings()
-                .machine()
+        context.machine()
                 .singleMachineFlag()
                 .ifPresent(flag -> {
                     throw Admissions.conflict(
                             "a cluster with " + flag + " has only the flags of 'leme up'");
                 });
-        SharedState shared = local.shared();
-        synchronized (shared) {
-            ClusterRecord record = local.read();
-            shared.round(local.keys(), record);
-            shared.requireAllFollow(local.keys(), record);
-            SharedSettings settings = shared.settings();
+        synchronized (local) {
+            local.beginChange();
+            SharedSettings settings = local.settings();
             if (!request.replace() && !settings.facts().refusal().isEmpty()) {
                 throw Admissions.conflict(
                         "this machine has refused the last change; ask another one, or use 'leme"
@@ -83,12 +73,12 @@ record SettingsChange(MachineContext context, LocalMachine local) {
                             request.replace()
                                     ? new Content(Map.of(), Map.of())
                                     : settings.content(current));
-            SavedFlags staged = new MachineFiles(context.settings().data()).stage(next);
-            check(settings, staged, shared.facts());
+            SavedFlags staged = context.files().stage(next);
+            check(settings, staged, local.facts());
             if (!request.dryRun() && !settings.publish(next, local.keys())) {
                 throw Admissions.conflict("the settings were changed meanwhile; try again");
             }
-            var data = context.settings().data();
+            var data = context.data();
             return new Result(SavedFlags.differences(current.digests(data), staged.digests(data)));
         }
     }
@@ -124,7 +114,7 @@ record SettingsChange(MachineContext context, LocalMachine local) {
                                 + " name");
             }
             requireRoom(staged);
-            context.checks().tryOut(staged, context.settings().data());
+            context.checks().tryOut(staged, context.data());
         } catch (UsageException | StartupException wrong) {
             throw invalid(String.valueOf(wrong.getMessage()));
         }
@@ -137,10 +127,13 @@ record SettingsChange(MachineContext context, LocalMachine local) {
                 .ifPresent(flag -> {
                     throw invalid(flag + " is a flag of one machine; give it to 'leme up'");
                 });
-        if (!next.gateway().prefix().equals(context.settings().gateway().prefix())) {
+        if (!next.gateway()
+                .store()
+                .prefix()
+                .equals(context.settings().gateway().store().prefix())) {
             throw invalid("another --etcd-prefix would hide all objects, and with them all roles");
         }
-        if (next.gateway().makesKey() && Files.notExists(next.data().encryption())) {
+        if (next.makesKey() && Files.notExists(next.data().encryption())) {
             throw invalid("'leme encryption rotate' turns on the encryption of secrets");
         }
         LoadedKeys keys = LoadedKeys.of(EncryptionFile.read(next.encryption()));
@@ -179,7 +172,8 @@ record SettingsChange(MachineContext context, LocalMachine local) {
             throw invalid("--quota-backend-bytes takes up to 18 decimal digits here");
         }
         long bytes = Long.parseLong(quota.getLast());
-        long used = local.storeBytes();
+        var maintenance = context.store().client().maintenance();
+        long used = maintenance.status(maintenance.endpoints().getFirst()).size().totalBytes();
         if (bytes > 0 && bytes < 2 * used) {
             throw invalid(
                     "--quota-backend-bytes must be at least twice the "

@@ -1,6 +1,5 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
 import io.leme.gateway.encryption.EncryptionConfig;
 import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.encryption.GeneratedKeyFile;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +23,6 @@ final class SharedEncryption {
     private static final Logger LOG = LoggerFactory.getLogger(SharedEncryption.class);
 
     private final MachineContext context;
-    private final LemeClient client;
     private final MachineFiles files;
     private final Path file;
     private final SealedValue<Content> stored;
@@ -41,34 +40,28 @@ final class SharedEncryption {
     /// The published version that was last written to the file.
     record Installed(String id, Step step) {}
 
-    SharedEncryption(MachineContext context, LemeClient client) {
+    SharedEncryption(MachineContext context) {
         this.context = context;
-        this.client = client;
-        this.files = new MachineFiles(context.settings().data());
-        this.file = context.settings().data().encryption();
-        this.stored =
-                new SealedValue<>(
-                        client, "leme/cluster/encryption", Content.class, context.random());
+
+        this.files = context.files();
+        this.file = context.data().encryption();
+        this.stored = new SealedValue<>(context, "leme/cluster/encryption", Content.class);
     }
 
     /// Installs the published keys. An edit of the file lasts until others are published.
     void follow(ClusterKeys keys) throws IOException {
-        Optional<SealedValue.Version<Content>> version = stored.read(keys);
-        if (version.isEmpty()) {
-            return;
-        }
-        if (version.get().id().equals(installed().id()) && Files.exists(file)) {
-            if (context.isWritable() && version.get().needsSealing(keys)) {
-                stored.reseal(new Content(Files.readString(file), installed().step()), keys);
+        Installed now = installed();
+        var version =
+                stored.follow(
+                        keys,
+                        Files.exists(file) ? now.id() : "",
+                        () -> new Content(Files.readString(file), now.step()));
+        if (version.isPresent()) {
+            Content content = version.get().content().orElseThrow();
+            if (!isEditedSince(content)) {
+                GeneratedKeyFile.write(file, content.text());
             }
-            return;
-        }
-        Optional<Content> content = version.get().content();
-        if (content.isPresent()) {
-            if (!isEditedSince(content.get())) {
-                GeneratedKeyFile.write(file, content.get().text());
-            }
-            files.save(new Installed(version.get().id(), content.get().step()));
+            files.save(new Installed(version.get().id(), content.step()));
             LOG.info("Installed the cluster's encryption keys");
         }
     }
@@ -84,7 +77,7 @@ final class SharedEncryption {
             return false;
         }
         LoadedKeys own = LoadedKeys.of(configured());
-        return newest(MachineFacts.readAll(client))
+        return newest(MachineFacts.readAll(context.store()))
                 .filter(each -> each.encryption().keys().equals(own))
                 .isPresent();
     }
@@ -119,11 +112,8 @@ final class SharedEncryption {
                             + " has written");
         }
         long change = changeOf(name, own, all);
-        return all.stream()
-                .filter(each -> !each.name().equals(name) && !each.encryption().keys().reads(own))
-                .filter(each -> each.encryption().change() > change || each.isRunning())
-                .findFirst()
-                .map(SharedEncryption::unreadableFor);
+        return unreadable(
+                name, own, all, each -> each.encryption().change() > change || each.isRunning());
     }
 
     /// Why a serving machine is not ready. If two machines disagree, only the one that changed its
@@ -131,15 +121,18 @@ final class SharedEncryption {
     /// balancer.
     static Optional<String> fault(String name, LoadedKeys own, List<MachineFacts> all) {
         long change = changeOf(name, own, all);
-        return all.stream()
-                .filter(each -> !each.name().equals(name) && !each.encryption().keys().reads(own))
-                .filter(each -> each.encryption().change() < change && each.isRunning())
-                .findFirst()
-                .map(SharedEncryption::unreadableFor);
+        return unreadable(
+                name, own, all, each -> each.encryption().change() < change && each.isRunning());
     }
 
-    private static String unreadableFor(MachineFacts other) {
-        return other.name() + " lacks the encryption key with which it would write";
+    /// Names another machine that counts, and could not read what this one writes.
+    private static Optional<String> unreadable(
+            String name, LoadedKeys own, List<MachineFacts> all, Predicate<MachineFacts> counts) {
+        return all.stream()
+                .filter(each -> !each.name().equals(name) && !each.encryption().keys().reads(own))
+                .filter(counts)
+                .findFirst()
+                .map(other -> other.name() + " lacks the encryption key with which it would write");
     }
 
     /// The sequence number of these keys: the stored one, or the next one if the keys are new.
@@ -148,11 +141,7 @@ final class SharedEncryption {
                 .filter(each -> each.name().equals(name) && each.encryption().keys().equals(own))
                 .map(each -> each.encryption().change())
                 .findFirst()
-                .orElseGet(() ->
-                        1
-                                + all.stream()
-                                        .mapToLong(each -> each.encryption().change())
-                                        .max()
-                                        .orElse(0));
+                .orElseGet(
+                        () -> 1 + newest(all).map(each -> each.encryption().change()).orElse(0L));
     }
 }

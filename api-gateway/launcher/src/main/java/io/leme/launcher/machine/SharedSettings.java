@@ -1,6 +1,5 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.LemeClient;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.gateway.server.StartupException;
@@ -11,7 +10,6 @@ import io.leme.machinery.pki.ClusterKeys;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -51,37 +49,29 @@ final class SharedSettings {
     /// @param files contents by flag
     record Content(Map<String, List<String>> flags, Map<String, byte[]> files) {}
 
-    SharedSettings(MachineContext context, LemeClient client) throws IOException {
+    SharedSettings(MachineContext context) throws IOException {
         this.context = context;
-        this.data = context.settings().data();
+        this.data = context.data();
         this.files = new MachineFiles(data);
-        this.stored =
-                new SealedValue<>(client, "leme/cluster/settings", Content.class, context.random());
-        this.loaded = new TreeMap<>(context.settings().machine().flags().digests(data));
+        this.stored = new SealedValue<>(context, "leme/cluster/settings", Content.class);
+        this.loaded = new TreeMap<>(context.machine().flags().digests(data));
         this.seen = files.settings().map(MachineFiles.Installed::id).orElse("");
     }
 
     /// Installs the published settings, unless this machine could not start with them.
     void follow(ClusterKeys keys) throws IOException {
-        Optional<SealedValue.Version<Content>> version = stored.read(keys);
-        Optional<MachineFiles.Installed> installed = files.settings();
+        String installed = files.settings().map(MachineFiles.Installed::id).orElse("");
+        var version = stored.follow(keys, installed, () -> content(current()));
         // A rehearsal must not get the settings of its original, which name that one's archive.
         if (version.isEmpty() || context.rehearsal()) {
             return;
         }
-        String id = version.get().id();
-        if (installed.filter(each -> each.id().equals(id)).isPresent()) {
-            if (context.isWritable() && version.get().needsSealing(keys)) {
-                stored.reseal(content(installed.get().flags()), keys);
-            }
-        } else if (version.get().content().isPresent()) {
-            if (!id.equals(seen)) {
-                seen = id;
-                settingsChecks.reset();
-            }
-            if (settingsChecks.isDue()) {
-                install(id, version.get().content().get());
-            }
+        if (!version.get().id().equals(seen)) {
+            seen = version.get().id();
+            settingsChecks.reset();
+        }
+        if (settingsChecks.isDue()) {
+            install(seen, version.get().content().orElseThrow());
         }
     }
 
@@ -103,7 +93,7 @@ final class SharedSettings {
     /// @throws UsageException with all problems
     UpSettings settingsWith(SavedFlags shared) {
         CommandLine line = UpSettings.commandLine(List.of("--data-dir=" + data.root()));
-        context.settings().machine().flags().only(flag -> !SavedFlags.isShared(flag)).addTo(line);
+        context.machine().flags().only(flag -> !SavedFlags.isShared(flag)).addTo(line);
         shared.addTo(line);
         return UpSettings.of(line);
     }
@@ -112,7 +102,7 @@ final class SharedSettings {
     SavedFlags current() throws IOException {
         return files.settings()
                 .map(MachineFiles.Installed::flags)
-                .orElse(context.settings().machine().flags().only(SavedFlags::isShared));
+                .orElse(context.machine().flags().only(SavedFlags::isShared));
     }
 
     Content content(SavedFlags flags) throws IOException {
@@ -124,14 +114,10 @@ final class SharedSettings {
         return stored.write(content, keys);
     }
 
-    boolean arePublished() {
-        return !seen.isEmpty();
-    }
-
     /// The digests of the shared flags and files that are in force. A file that has changed counts
     /// only if the gateway takes it.
     Map<String, String> loaded() throws IOException {
-        Map<String, String> onDisk = context.settings().machine().flags().digests(data);
+        Map<String, String> onDisk = context.machine().flags().digests(data);
         List<String> changed =
                 SavedFlags.differences(loaded, onDisk).stream()
                         .filter(RELOADED::contains)
@@ -174,7 +160,7 @@ final class SharedSettings {
                 SavedFlags.differences(loaded(), next),
                 List.copyOf(stated.keySet()),
                 start.remembered().stream()
-                        .filter(flag -> !arePublished() || !SavedFlags.isShared(flag))
+                        .filter(flag -> seen.isEmpty() || !SavedFlags.isShared(flag))
                         .toList(),
                 files.hasJoined(),
                 overridden);

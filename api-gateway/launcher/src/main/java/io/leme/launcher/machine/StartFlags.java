@@ -9,6 +9,7 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,14 @@ import org.slf4j.LoggerFactory;
 /// The flags of one start of `leme up`, and where they come from. In the order of precedence: the
 /// settings of the cluster, the command line, the file of `--config`, and the last start.
 ///
+/// @param all the flags from all of them
 /// @param typed the command line
 /// @param stated the flags of the command line and the file
 /// @param configured the names of those in the file
 /// @param remembered the names of those that are in force only because of the last start
 public record StartFlags(
         UpSettings settings,
+        CommandLine all,
         Map<String, List<String>> typed,
         SavedFlags stated,
         Set<String> configured,
@@ -36,18 +39,19 @@ public record StartFlags(
     private static final String LOG_FORMAT = "--logging-format";
 
     /// Joins a cluster or moves the machine first, if the command line asks for it.
-    public interface Joiner {
-        void join(CommandLine line) throws IOException, InterruptedException;
-    }
-
+    ///
     /// @throws io.leme.common.cli.UsageException with all problems
-    public static StartFlags of(CommandLine line, Joiner joiner)
+    public static StartFlags of(CommandLine line, InstantSource clock)
             throws IOException, InterruptedException {
-        return of(line, joiner, Optional.empty());
+        StartFlags flags = of(line, Optional.of(clock), Optional.empty());
+        new Move(flags.settings.data()).begin(flags.settings, new MoveOptions(line));
+        return flags;
     }
 
+    /// @param clock for a join; empty to make none
     /// @param earlier the flags with which this process has set up its log
-    private static StartFlags of(CommandLine line, Joiner joiner, Optional<SavedFlags> earlier)
+    private static StartFlags of(
+            CommandLine line, Optional<InstantSource> clock, Optional<SavedFlags> earlier)
             throws IOException, InterruptedException {
         Map<String, List<String>> typed = new LinkedHashMap<>();
         line.given().forEach(flag -> typed.put(flag, line.all(flag)));
@@ -58,7 +62,9 @@ public record StartFlags(
                     .ifPresent(file -> line.assume(CONFIG, file));
         }
         Set<String> configured = new TreeSet<>(addConfigFile(line));
-        joiner.join(line);
+        if (clock.isPresent()) {
+            new Join(new JoinOptions(line), files(line), clock.get()).run();
+        }
         if (!UpDataDirectory.isUnused(line)) {
             new Move(UpDataDirectory.of(line)).chooseAddress(new MoveOptions(line));
             if (files(line).hasJoined()) {
@@ -91,7 +97,7 @@ public record StartFlags(
             line.forget(LOG_FORMAT);
             flags.only(LOG_FORMAT::equals).addTo(line);
         });
-        return new StartFlags(UpSettings.of(line), typed, stated, configured, remembered);
+        return new StartFlags(UpSettings.of(line), line, typed, stated, configured, remembered);
     }
 
     private static MachineFiles files(CommandLine line) {
@@ -130,11 +136,13 @@ public record StartFlags(
         CommandLine line = UpSettings.commandLine(List.of());
         typed.forEach(line::assume);
         settings.machine().flags().only(SavedFlags::isIdentity).own().forEach(line::assume);
-        return of(line, _ -> {}, Optional.of(settings.machine().flags()));
+        return of(line, Optional.empty(), Optional.of(settings.machine().flags()));
     }
 
-    public StartFlags with(UpSettings other) {
-        return new StartFlags(other, typed, stated, configured, remembered);
+    /// The same start in a directory that was made for it.
+    public StartFlags in(Path directory) {
+        UpSettings there = UpSettings.of(all, new UpDataDirectory(directory));
+        return new StartFlags(there, all, typed, stated, configured, remembered);
     }
 
     boolean ignoresCluster() {

@@ -1,12 +1,8 @@
 package io.leme.launcher.machine;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.KeyRange;
-import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Operation;
-import io.leme.client.kv.RangeOptions;
 import io.leme.gateway.authn.RevocationCheck;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.machinery.clock.WaitLimit;
@@ -27,7 +23,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +31,7 @@ import org.slf4j.LoggerFactory;
 /// until it has expired and another one is issued.
 ///
 /// @param others the other machines, which have to confirm a change
-record UserCertificates(
-        MachineContext context, LemeClient client, Revocations revocations, List<Machine> others) {
+record UserCertificates(MachineContext context, Revocations revocations, List<Machine> others) {
     private static final Logger LOG = LoggerFactory.getLogger(UserCertificates.class);
     private static final String PREFIX = "leme/cluster/certificates/";
     private static final String REPLACE = "'leme ca replace' and 'leme ca finish' end it";
@@ -84,15 +78,14 @@ record UserCertificates(
                         certificate.getNotAfter().toInstant().toString(),
                         certificate.getIssuerX500Principal().getName());
         List<String> expired =
-                stored().stream()
+                context.store().list(PREFIX, Issued.class).stream()
                         .filter(this::hasExpired)
                         .map(Issued::serial)
                         .limit(MAX_DROPPED)
                         .toList();
         List<Operation> writes = new ArrayList<>();
-        expired.forEach(serial -> writes.add(Operation.delete(key(serial))));
-        writes.add(
-                Operation.put(key(issued.serial()), ByteSequence.utf8(RecordJson.write(issued))));
+        expired.forEach(serial -> writes.add(Operation.delete(ByteSequence.utf8(PREFIX + serial))));
+        writes.add(ClusterStore.putOf(PREFIX + issued.serial(), issued));
         RevocationList list =
                 revocations.update(
                         old -> old.withIssued(issued.serial(), issued.user(), expired),
@@ -144,7 +137,7 @@ record UserCertificates(
             throw Admissions.conflict("this cluster has issued no certificate for a user");
         }
         long now = context.clock().millis();
-        UnaryOperator<RevocationList> change =
+        ClusterStore.Change<RevocationList> change =
                 list -> isSerial ? list.withSerial(wanted) : list.withUser(wanted, now);
         if (Revocations.wouldEnd(change.apply(RevocationList.EMPTY), caller)) {
             throw Admissions.conflict(
@@ -172,7 +165,6 @@ record UserCertificates(
     }
 
     private void requireNotGenerated(String serialOrName) throws IOException {
-        Path keys = context.settings().data().keys();
         for (String name :
                 List.of(
                         "admin",
@@ -181,7 +173,7 @@ record UserCertificates(
                         "peer",
                         "kubelet-client",
                         "front-proxy/client")) {
-            Path file = keys.resolve(name + ".crt");
+            Path file = context.data().identity(name).certificate();
             if (Files.exists(file)
                     && hasSerialOrName(PemFiles.certificates(file).getFirst(), serialOrName)) {
                 throw Admissions.conflict(
@@ -219,7 +211,7 @@ record UserCertificates(
     }
 
     private List<Issued> unexpired() throws IOException {
-        return stored().stream()
+        return context.store().list(PREFIX, Issued.class).stream()
                 .filter(each -> !hasExpired(each))
                 .sorted(Comparator.comparing(Issued::user).thenComparing(Issued::issued))
                 .toList();
@@ -227,18 +219,5 @@ record UserCertificates(
 
     private boolean hasExpired(Issued certificate) {
         return Instant.parse(certificate.expires()).isBefore(context.clock().instant());
-    }
-
-    private List<Issued> stored() throws IOException {
-        List<Issued> all = new ArrayList<>();
-        for (KeyValue each :
-                client.kv().range(KeyRange.prefix(key("")), RangeOptions.standard()).kvs()) {
-            all.add(RecordJson.read(each.value().toUtf8(), Issued.class, each.key().toUtf8()));
-        }
-        return all;
-    }
-
-    private static ByteSequence key(String serial) {
-        return ByteSequence.utf8(PREFIX + serial);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.machine.PortCheck;
 import io.leme.testbed.cluster.ServerPorts;
 import java.nio.file.Files;
 import java.nio.file.Path;

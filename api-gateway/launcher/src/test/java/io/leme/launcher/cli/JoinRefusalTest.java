@@ -108,15 +108,9 @@ class JoinRefusalTest {
                         UpSettings.commandLine(
                                 List.of(first.invite().replace("leme up ", "").split(" "))));
         var files = new MachineFiles(new UpDataDirectory(Files.createDirectory(second.data)));
-        var join =
-                new Join(
-                        options,
-                        files,
-                        Clock.offset(Clock.systemUTC(), Duration.ofHours(-2)),
-                        _ -> {});
+        var join = new Join(options, files, Clock.offset(Clock.systemUTC(), Duration.ofHours(-2)));
 
-        assertThatThrownBy(() -> join.run(options.gateway().orElseThrow()))
-                .hasMessageContaining("the clock says");
+        assertThatThrownBy(join::run).hasMessageContaining("the clock says");
     }
 
     @Test
@@ -154,7 +148,7 @@ class JoinRefusalTest {
     void onlyTheGatewayPutsKeysAndOnlyMembersArePeers() throws Exception {
         Path keys = first.data.resolve("pki");
         // A signing request can ask for any name.
-        PkiDirectory signer = SignerKeys.in(keys).keys();
+        PkiDirectory signer = UpCertificates.open(keys.resolve(UpKeys.SIGNER));
         signer.identity("kubelet", CertificateProfile.client("system:node:a", "system:nodes"));
         signer.identity("peer", CertificateProfile.client(UpCertificates.PEER_NAME));
         var key = ByteSequence.utf8("key");

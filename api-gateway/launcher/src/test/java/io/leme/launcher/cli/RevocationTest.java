@@ -92,12 +92,11 @@ class RevocationTest {
                         .issue(
                                 CertificateProfile.person(user, "system:masters"),
                                 Duration.ofDays(1));
-        return Kubeconfig.ofUser(
-                "https://localhost:" + machine.gatewayPort,
-                Optional.empty(),
-                keys.resolve("ca.crt"),
-                user,
-                issued);
+        return new Kubeconfig(
+                        "https://localhost:" + machine.gatewayPort,
+                        Optional.empty(),
+                        keys.resolve("ca.crt"))
+                .ofUser(user, issued);
     }
 
     @Test

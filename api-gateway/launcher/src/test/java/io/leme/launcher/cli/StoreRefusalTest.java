@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.leme.client.error.StoreException;
+import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
@@ -17,12 +18,12 @@ import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.ParsedFlags;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
-import io.leme.store.StoreServer;
 import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -49,15 +50,15 @@ class StoreRefusalTest {
     private final KindSchemas schemas = GatewayServer.schemas();
     private Path missingTokens;
     private PkiDirectory folder;
-    private UpCertificates keys;
+    private UpDataDirectory keys;
     private IdentityFiles stranger;
     private Path otherAuthority;
-    private StoreServer store;
+    private final Closer closer = new Closer();
 
     @BeforeAll
     void start(@TempDir Path temporary) throws IOException, InterruptedException {
         missingTokens = temporary.resolve("missing.csv");
-        folder = KeyFolders.open(temporary.resolve("pki"));
+        folder = KeyFolders.open(temporary.resolve("data/pki"));
         PkiDirectory other = KeyFolders.open(temporary.resolve("other"));
         stranger =
                 other.identity("gateway", CertificateProfile.client(UpCertificates.GATEWAY_NAME));
@@ -68,36 +69,37 @@ class StoreRefusalTest {
                         "--client-port=" + url.substring(url.lastIndexOf(':') + 1),
                         "--peer-port=" + ServerPorts.next());
 
-        keys =
-                UpCertificates.prepare(
-                        folder,
-                        settings.host(),
-                        ServiceSettings.STANDARD.networks(),
-                        /* hasToken= */ true);
-        store = EmbeddedStore.start(settings, keys, List.of());
+        keys = settings.data();
+        UpCertificates.prepare(
+                folder,
+                settings.host(),
+                ServiceSettings.STANDARD.networks(),
+                /* hasToken= */ true,
+                List.of());
+        var _ = EmbeddedStore.start(settings, List.of(), closer);
     }
 
     @AfterAll
     void stop() {
-        store.close();
+        closer.close();
     }
 
     /// The file of tokens is read in the stage after that of the store.
     @Test
     void theGatewayIsLetIn() throws IOException {
-        assertThat(failure(keys.authority(), Optional.of(keys.gateway())))
+        assertThat(failure(keys.authority(), Optional.of(keys.identity("gateway"))))
                 .isInstanceOf(StartupException.class)
                 .hasMessageStartingWith(missingTokens + " can't be read");
     }
 
     @Test
     void whoMayNotWriteDoesNotWait() throws IOException {
-        assertRefused(failure(keys.authority(), Optional.of(keys.admin())));
+        assertRefused(failure(keys.authority(), Optional.of(keys.identity("admin"))));
     }
 
     @Test
     void aStoreThatIsNotTrustedIsNotWaitedFor() throws IOException {
-        assertRefused(failure(otherAuthority, Optional.of(keys.gateway())));
+        assertRefused(failure(otherAuthority, Optional.of(keys.identity("gateway"))));
     }
 
     @Test
@@ -121,14 +123,14 @@ class StoreRefusalTest {
                 new TrustSettings(
                         Optional.empty(),
                         Optional.of(missingTokens),
-                        TokenKeyFiles.of(keys.serviceAccounts()),
+                        TokenKeyFiles.of(keys.identity("service-accounts")),
                         Optional.empty(),
                         Optional.empty());
         var settings =
                 new ServerSettings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         access,
-                        keys.server(),
+                        keys.identity("server"),
                         trust,
                         Set.of(),
                         ApiSettings.STANDARD,

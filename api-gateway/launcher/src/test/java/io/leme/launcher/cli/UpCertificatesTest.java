@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.gateway.config.ServiceSettings;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
@@ -17,23 +18,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Which names the certificates of `leme up` have.
 class UpCertificatesTest {
-    @TempDir Path folder;
+    private Path folder;
+
+    @BeforeEach
+    void chooseFolder(@TempDir Path root) {
+        folder = new UpDataDirectory(root).keys();
+    }
 
     @Test
     void podsReachTheGatewayByTheNamesOfItsService() throws Exception {
-        assertThat(
-                        names(
-                                UpCertificates.prepare(
-                                                open(),
-                                                "127.0.0.1",
-                                                ServiceSettings.STANDARD.networks(),
-                                                /* hasToken= */ true)
-                                        .server()))
+        prepare(open());
+
+        assertThat(names(identity("server")))
                 .contains(
                         "localhost",
                         "127.0.0.1",
@@ -54,51 +56,50 @@ class UpCertificatesTest {
         String peerBefore = Files.readString(peer.certificate());
         assertThat(names(old)).doesNotContain("kubernetes.default.svc");
 
-        UpCertificates now =
-                UpCertificates.prepare(
-                        open(),
-                        "127.0.0.1",
-                        ServiceSettings.STANDARD.networks(),
-                        /* hasToken= */ true);
+        prepare(open());
 
-        assertThat(names(now.server())).contains("kubernetes.default.svc", "10.96.0.1");
+        assertThat(names(identity("server"))).contains("kubernetes.default.svc", "10.96.0.1");
         assertThat(Files.readString(folder.resolve("ca.crt"))).isEqualTo(authority);
-        X509Certificate server = now.server().read().certificate();
+        X509Certificate server = identity("server").read().certificate();
         server.verify(PemFiles.certificates(folder.resolve("ca.crt")).getFirst().getPublicKey());
-        assertThat(Files.readString(now.peer().certificate())).isEqualTo(peerBefore);
+        assertThat(Files.readString(identity("peer").certificate())).isEqualTo(peerBefore);
 
-        String made = Files.readString(now.server().certificate());
-        var _ =
-                UpCertificates.prepare(
-                        open(),
-                        "127.0.0.1",
-                        ServiceSettings.STANDARD.networks(),
-                        /* hasToken= */ true);
-        assertThat(Files.readString(now.server().certificate())).as("made once").isEqualTo(made);
+        String made = Files.readString(identity("server").certificate());
+        prepare(open());
+        assertThat(Files.readString(identity("server").certificate()))
+                .as("made once")
+                .isEqualTo(made);
     }
 
     @Test
     void aRenewalKeepsTheKeyOfServiceAccountTokens() throws Exception {
         var now = new AtomicReference<>(Instant.now());
         PkiDirectory directory = PkiDirectory.open(folder, now::get, new SecureRandom());
-        UpCertificates keys =
-                UpCertificates.prepare(
-                        directory,
-                        "127.0.0.1",
-                        ServiceSettings.STANDARD.networks(),
-                        /* hasToken= */ true,
-                        "192.0.2.1");
+        prepare(directory, "192.0.2.1");
         IdentityFiles kubelets = UpCertificates.kubeletClient(directory);
-        String tokenKey = Files.readString(keys.serviceAccounts().key());
+        String tokenKey = Files.readString(identity("service-accounts").key());
 
         now.set(now.get().plus(Duration.ofDays(400)));
         directory.renew();
 
-        for (IdentityFiles each : List.of(keys.server(), keys.admin(), kubelets)) {
+        for (IdentityFiles each : List.of(identity("server"), identity("admin"), kubelets)) {
             assertThat(each.read().certificate().getNotAfter()).isAfter(now.get());
         }
-        assertThat(names(keys.server())).contains("192.0.2.1");
+        assertThat(names(identity("server"))).contains("192.0.2.1");
         assertThat(UpCertificates.serviceAccounts(directory).key()).hasContent(tokenKey);
+    }
+
+    private static void prepare(PkiDirectory keys, String... advertised) {
+        UpCertificates.prepare(
+                keys,
+                "127.0.0.1",
+                ServiceSettings.STANDARD.networks(),
+                /* hasToken= */ true,
+                List.of(advertised));
+    }
+
+    private IdentityFiles identity(String name) {
+        return new UpDataDirectory(folder.resolveSibling("")).identity(name);
     }
 
     private PkiDirectory open() {

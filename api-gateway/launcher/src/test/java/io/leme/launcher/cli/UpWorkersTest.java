@@ -261,7 +261,7 @@ final class UpWorkersTest {
         }
         assertThatThrownBy(() -> new InProcessCluster(data, "--nodes=1"))
                 .hasMessageContaining("has run with --workers");
-        assertThat(ParsedFlags.up("--data-dir=" + data).notices())
+        assertThat(ParsedFlags.up("--data-dir=" + data).gateway().notices())
                 .anyMatch(notice -> notice.contains("no pod is scheduled"));
     }
 

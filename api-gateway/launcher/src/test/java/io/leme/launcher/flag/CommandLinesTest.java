@@ -121,7 +121,7 @@ class CommandLinesTest {
             })
     void aListWithoutTheControllersOfNodesLeavesThemOn(
             String words, boolean podGc, boolean scheduler) {
-        var chosen = ParsedFlags.up("--nodes=1", "--controllers=" + words).controllers();
+        var chosen = ParsedFlags.up("--nodes=1", "--controllers=" + words).gateway().controllers();
 
         assertThat(chosen.contains(BuiltInController.POD_GARBAGE)).isEqualTo(podGc);
         assertThat(chosen.contains(BuiltInController.SCHEDULER)).isEqualTo(scheduler);

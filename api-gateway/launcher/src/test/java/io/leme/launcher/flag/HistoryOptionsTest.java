@@ -46,6 +46,6 @@ class HistoryOptionsTest {
     }
 
     private static HistoryRetention ofUp(String flag) {
-        return ParsedFlags.up(flag).gateway().history();
+        return ParsedFlags.up(flag).gateway().storage().history();
     }
 }

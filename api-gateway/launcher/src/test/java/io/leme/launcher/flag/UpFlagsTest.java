@@ -79,12 +79,13 @@ class UpFlagsTest {
 
     @Test
     void theDefaultsAreThoseOfACluster() {
-        UpSettings.Gateway gateway = ParsedFlags.up().gateway();
+        GatewaySettings gateway = ParsedFlags.up().gateway();
 
         assertThat(gateway.serving())
                 .isEqualTo(ServingSettings.standardWith(BrowserSettings.CONSOLE));
         assertThat(gateway.storage())
-                .isEqualTo(StorageSettings.of(EncryptionSettings.NONE, gateway.history()));
+                .isEqualTo(
+                        StorageSettings.of(EncryptionSettings.NONE, gateway.storage().history()));
         assertThat(gateway.api())
                 .isEqualTo(ApiSettings.ofCluster(false, ApiSettings.ServiceRouting.CLUSTER_IP));
     }

@@ -53,12 +53,12 @@ class MachineRetryTest {
         List<String> words = new ArrayList<>(List.of(flags));
         words.add("--data-dir=" + folder.resolve("data"));
         return new MachineContext(
-                StartFlags.of(UpSettings.commandLine(words), _ -> {}),
+                StartFlags.of(UpSettings.commandLine(words), Clock.systemUTC()),
                 false,
                 0,
                 null,
                 checks,
-                () -> store,
+                new ClusterStore(store),
                 Optional::empty,
                 Clock.systemUTC(),
                 new SecureRandom());
@@ -77,7 +77,7 @@ class MachineRetryTest {
                                                 .key())));
         var content = new SharedSettings.Content(Map.of("--event-ttl", List.of("2h")), Map.of());
         try (var store = new TestStore(folder.resolve("store"))) {
-            var settings = new SharedSettings(context(store.client()), store.client());
+            var settings = new SharedSettings(context(store.client()));
             assertThat(settings.publish(content, keys)).isTrue();
             for (int round = 0; round < 60; round++) {
                 settings.follow(keys);
@@ -101,7 +101,7 @@ class MachineRetryTest {
     void anInvalidFileIsCheckedLessOftenAndItsCorrectionAtOnce() throws Exception {
         Path tokens = Files.writeString(folder.resolve("tokens.csv"), "first");
         try (var store = absentStore()) {
-            var settings = new SharedSettings(context(store, "--token-auth-file=" + tokens), store);
+            var settings = new SharedSettings(context(store, "--token-auth-file=" + tokens));
             Map<String, String> first = settings.loaded();
             Files.writeString(tokens, "invalid");
             for (int round = 0; round < 60; round++) {

@@ -1,6 +1,8 @@
-package io.leme.launcher.cli;
+package io.leme.launcher.machine;
 
 import io.leme.gateway.server.StartupException;
+import io.leme.machinery.pki.AtomicFiles;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -13,17 +15,16 @@ import org.jspecify.annotations.Nullable;
 
 /// Locks a data directory for one process. The operating system releases the lock when the process
 /// ends, however it ends. The file remains and holds the process id of the last owner.
-final class DirectoryLock implements AutoCloseable {
+public final class DirectoryLock {
     private static final int MAX_PID_DIGITS = 20;
 
-    private final FileChannel channel;
+    private DirectoryLock() {}
 
-    private DirectoryLock(FileChannel channel) {
-        this.channel = channel;
-    }
-
+    /// Creates the directory if it is missing. Closing the result releases the lock.
+    ///
     /// @throws StartupException if another process holds the directory
-    static DirectoryLock acquire(Path file) throws IOException {
+    public static Closeable acquire(Path file) throws IOException {
+        AtomicFiles.createFolder(file.resolveSibling(""));
         FileChannel channel =
                 FileChannel.open(
                         file,
@@ -40,12 +41,7 @@ final class DirectoryLock implements AutoCloseable {
         channel.truncate(0);
         String pid = Long.toString(ProcessHandle.current().pid());
         channel.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
-        return new DirectoryLock(channel);
-    }
-
-    @Override
-    public void close() throws IOException {
-        channel.close();
+        return channel;
     }
 
     private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
