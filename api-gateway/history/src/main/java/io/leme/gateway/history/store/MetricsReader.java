@@ -15,32 +15,44 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 /// Reads `/metrics` at the client ports of members.
 public final class MetricsReader implements AutoCloseable {
-    private final HttpClient http;
+    private final Map<Boolean, HttpClient> clientsByTls = new ConcurrentHashMap<>();
     private final boolean hasTlsFiles;
 
     /// @throws IllegalArgumentException if a file is unusable
     public MetricsReader(Optional<Path> authority, Optional<IdentityFiles> identity) {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .proxy(HttpClient.Builder.NO_PROXY);
         this.hasTlsFiles = authority.isPresent() || identity.isPresent();
         if (hasTlsFiles) {
             try {
-                builder.sslContext(
+                SSLContext context =
                         ClientTls.trusting(
                                 authority.map(PemFiles::certificates).orElse(List.of()),
-                                identity.map(IdentityFiles::read)));
+                                identity.map(IdentityFiles::read));
+                clientsByTls.put(true, builder(true).sslContext(context).build());
             } catch (GeneralSecurityException | IOException | PkiException unusable) {
                 throw new IllegalArgumentException(unusable.getMessage(), unusable);
             }
         }
-        this.http = builder.build();
+    }
+
+    /// Without a context of its own, the client would read the platform's CAs, which takes 50 ms.
+    private static HttpClient.Builder builder(boolean tls) {
+        HttpClient.Builder builder =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .proxy(HttpClient.Builder.NO_PROXY);
+        return tls
+                ? builder
+                : builder.sslContext(new SSLContext(null, null, "none") {})
+                        .sslParameters(new SSLParameters());
     }
 
     boolean usesTls(Endpoint endpoint) {
@@ -61,6 +73,8 @@ public final class MetricsReader implements AutoCloseable {
                         (usesTls(endpoint) ? "https://" : "http://")
                                 + endpoint.authority()
                                 + "/metrics");
+        HttpClient http =
+                clientsByTls.computeIfAbsent(usesTls(endpoint), tls -> builder(tls).build());
         return StoreStatus.within(
                         patience,
                         http.sendAsync(
@@ -76,6 +90,6 @@ public final class MetricsReader implements AutoCloseable {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        clientsByTls.values().forEach(HttpClient::shutdownNow);
     }
 }

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,8 +39,10 @@ final class GatewaySurvey {
             "/api/v1/namespaces/default/endpoints/kubernetes?resourceVersion=0";
 
     private static final int MAX_GATEWAYS = 32;
+    private static final long QUEUE_MILLIS = 700;
 
     private final ClusterConnection api;
+    private final Map<String, CompletableFuture<?>> lastCalls = new TreeMap<>();
     private final CompletableFuture<GatewayHealth> selected;
     private final CompletableFuture<HttpResponse<String>> ofUp;
     private final Optional<JsonNode> up;
@@ -184,8 +187,17 @@ final class GatewaySurvey {
                 });
     }
 
+    /// Waits a little for the previous request to this server, and so usually takes over its
+    /// connection. In a new JVM, a handshake takes longer than a request.
     private CompletableFuture<HttpResponse<String>> get(String url, String path) {
-        return api.probe(url, new ApiPath(path), StoreSurvey.PATIENCE, MetricsPage.MAX_BYTES);
+        var turn = lastCalls.getOrDefault(url, CompletableFuture.allOf()).handle((_, _) -> true);
+        turn = turn.completeOnTimeout(false, QUEUE_MILLIS, TimeUnit.MILLISECONDS);
+        var target = new ApiPath(path);
+        var call =
+                turn.thenCompose(
+                        _ -> api.probe(url, target, StoreSurvey.PATIENCE, MetricsPage.MAX_BYTES));
+        lastCalls.put(url, call);
+        return call;
     }
 
     /// Names the first check of `/readyz` that has failed, if there is one.
