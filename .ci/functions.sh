@@ -1,5 +1,8 @@
 # shellcheck shell=bash
 # What .ci/run and .ci/release share.
+# No training may outlive a command, or run beside a test.
+export LEME_AOT=${LEME_AOT:-manual}
+
 die() { echo "$*" >&2; exit 1; }
 
 # test_part PART [PROPERTY...]: runs a part of config/test-parts.txt.

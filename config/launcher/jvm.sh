@@ -24,6 +24,24 @@ add_server_options() {
   fi
 }
 
+# Adds a module's class path to `words`. The JVM opens every jar on it to look for services, so a client gets
+# only those that it uses. The console of a store is a server: the others follow, which its cache allows.
+add_class_path() {
+  local jar jars path='' others=''
+  find_jars "$1"
+  for jar in "${jars[@]}"; do
+    case ${variant:-}/${jar##*/} in
+      -terminal/leme-store-* | -terminal/grpc-services-*) others+=:$jar ;;
+      */leme-* | */bouncycastle.jar | */bc*-jdk* | */failureaccess-* | */grpc-* | */guava-* | */jackson-*) path+=:$jar ;;
+      */netty-* | */nimbus-* | */perfmark-* | */protobuf-java-[0-9]* | */slf4j-api-* | */snakeyaml-*) path+=:$jar ;;
+      -terminal/*.jar) others+=:$jar ;;
+      *) path+=:$jar ;;
+    esac
+  done
+  [[ ${typed[0]:-} != console ]] || path+=$others
+  words+=(-cp "${path#:}")
+}
+
 # jvm MODULE MAIN-CLASS [OPTIONS]: puts the words that start a main class into `words`.
 jvm() {
   local module=$1 main=$2 processor_limit='' collector='-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC'
@@ -49,7 +67,8 @@ jvm() {
   # shellcheck disable=SC2206 # options are words
   words+=("${@:3}" ${LEME_JAVA_OPTS:-})
   [[ -z $processor_limit ]] || words+=("-XX:ActiveProcessorCount=$processor_limit")
-  words+=(-cp "$(class_path_of "$module")" "$main")
+  add_class_path "$module"
+  words+=("$main")
   # glibc would otherwise keep one arena per thread for RocksDB's allocations.
   export MALLOC_ARENA_MAX=${MALLOC_ARENA_MAX:-2}
   export LEME_HOME=$home LEME_COMMAND=$0
@@ -57,14 +76,13 @@ jvm() {
 
 # Adds to `options` the AOT cache of a module and its native libraries.
 use_prepared_files() {
-  local library memory
-  if [[ ${LEME_AOT:-on} != off ]] && has_cache "$1"; then
-    options+=("-XX:AOTCache=$(cache_of "$1")")
-    [[ ${variant:-} != -terminal ]] || return 0
+  local library memory cache native
+  if find_cache "$1" && [[ ${LEME_AOT:-on} != off ]]; then
+    options+=("-XX:AOTCache=$cache")
     # Servers for tests don't optimize.
     if [[ $1 == raft-store && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
       options+=("@$parts/member-trained.options")
-    elif [[ $1 == api-gateway && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
+    elif [[ $1 == api-gateway && ${variant:-} != -terminal && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
       options+=("@$parts/trained.options")
       # The methods of a request are due at once. On few processors one compiler thread would get a
       # small share beside the threads that interpret them meanwhile. Idle compiler threads end, but
@@ -74,7 +92,7 @@ use_prepared_files() {
       ((memory < 2048)) || options+=(-Dleme.gateway.warmUp=true)
     fi
   fi
-  for library in "$(native_folder "$1")"/librocksdbjni-*; do
+  for library in "$native"/librocksdbjni-*; do
     [[ -s $library ]] || continue
     options+=("-Djava.library.path=${library%/*}")
     # RocksDB would start a shell to find out which C library there is.

@@ -14,7 +14,12 @@ public final class TerminalMain {
         LocalZone.install();
         silenceLogs();
         String program = System.getProperty("leme.program", "leme");
-        System.exit(TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess()));
+        int code = TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess());
+        // An AOT cache records only one process, so its training names further command lines.
+        for (String line : System.getProperty("leme.training", "").lines().toList()) {
+            code |= TerminalCommands.run(program, List.of(line.split(" ")), Terminal.ofProcess());
+        }
+        System.exit(code);
     }
 
     static void silenceLogs() {

@@ -94,6 +94,7 @@ record LemeCommand(Path launcher) {
             environment.remove("JAVA_HOME");
         }
         environment.merge(JAVA_OPTIONS, SHORT_LIVED, (given, ours) -> ours + " " + given);
+        environment.putIfAbsent("LEME_AOT", "manual");
         return process;
     }
 

@@ -1,11 +1,11 @@
 package io.leme.checkout;
 
 import static io.leme.checkout.Checkout.say;
+import static java.util.concurrent.TimeUnit.MINUTES;
 
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -13,21 +13,43 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
-/// Runs a server under load to create its AOT cache, which holds loaded and linked classes and the
-/// profiles of hot methods. The JVM ignores a cache that does not match its jars.
+/// Runs a server under load, or the commands of a client, to create an AOT cache: loaded and linked
+/// classes, and the profiles of hot methods. The JVM ignores a cache that does not match its jars.
 ///
 /// All processes are started by the script, so that they have the options of a real start. They run
 /// in a temporary directory and use relative paths, because `LEME_JAVA_OPTS` is split at spaces.
 final class CacheTraining implements AutoCloseable {
-    static final List<String> CACHES = List.of("raft-store", "api-gateway", "api-gateway-nodes");
+    static final List<String> CACHES =
+            List.of("raft-store", "api-gateway-terminal", "api-gateway", "api-gateway-nodes");
 
-    private static final String RECORD = " -XX:AOTCacheOutput=server.aot";
+    /// A training in the background ends after this time, and the script allows the next one.
+    private static final int BACKGROUND_MINUTES = 10;
+
+    /// A server starts undisturbed, and one that is short-lived causes no work.
+    private static final Duration BACKGROUND_DELAY = Duration.ofSeconds(10);
+
+    private static final String RECORD = " -XX:AOTCacheOutput=recorded.aot";
     private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
     /// Each method waits for its compilation, so a busy machine records as much as an idle one.
     private static final String BLOCKING = " -XX:-BackgroundCompilation";
+
+    /// The usual commands, on a store without TLS and on a gateway. Every start loads all classes
+    /// of the cache, so rare commands are left out.
+    private static final String COMMANDS =
+            """
+            get a --endpoints %1$s
+            status --endpoints %1$s
+            kv put a b --data-dir data
+            kv get a --data-dir data
+            status --data-dir data
+            get namespaces --data-dir data
+            log namespaces --since 1h --data-dir data
+            """;
 
     private final Checkout checkout;
     private final Path script;
@@ -35,8 +57,9 @@ final class CacheTraining implements AutoCloseable {
     private final Path directory;
     private final List<Integer> ports = freePorts(7);
 
-    /// The first records the cache.
     private final List<Process> servers = new ArrayList<>();
+    private final List<Process> clients = new ArrayList<>();
+    private boolean inBackground;
 
     /// @param name one of [#CACHES]
     /// @param parent of the temporary directory, on the file system of the cache
@@ -44,14 +67,41 @@ final class CacheTraining implements AutoCloseable {
         this.checkout = checkout;
         this.script = script;
         this.name = name;
-        this.directory = Files.createTempDirectory(parent, "leme-train.");
+        // A training that was killed has left it behind.
+        Checkout.delete(parent.resolve("leme-train"));
+        this.directory = Files.createDirectory(parent.resolve("leme-train"));
+    }
+
+    /// Trains with the processor time that nothing else wants.
+    ///
+    /// @param server the id of the process with which the training ends; empty for none
+    static void inBackground(Checkout checkout, List<String> names, String server)
+            throws IOException, InterruptedException {
+        Thread main = Thread.currentThread();
+        CompletableFuture<?> end = server.isEmpty() ? new CompletableFuture<>() : endOf(server);
+        var _ = end.orTimeout(BACKGROUND_MINUTES, MINUTES).whenComplete((_, _) -> main.interrupt());
+        try {
+            Thread.sleep(server.isEmpty() ? Duration.ZERO : BACKGROUND_DELAY);
+            for (String name : names) {
+                inCheckout(checkout, name, true);
+            }
+        } catch (InterruptedException stopped) {
+            for (String name : names) {
+                Files.deleteIfExists(Path.of(cacheOf(checkout, name) + ".attempt"));
+            }
+            throw stopped;
+        }
+    }
+
+    private static CompletableFuture<?> endOf(String id) {
+        var process = ProcessHandle.of(Long.parseLong(id));
+        return process.isPresent() ? process.get().onExit() : CompletableFuture.allOf();
     }
 
     /// Also keeps the native libraries, which every start would otherwise unpack.
-    static void inCheckout(Checkout checkout, String name)
+    static void inCheckout(Checkout checkout, String name, boolean inBackground)
             throws IOException, InterruptedException {
-        String program = name.replace("-nodes", "");
-        Path cache = checkout.output(program, name.replace(program, "leme") + ".aot");
+        Path cache = cacheOf(checkout, name);
         long stale = cache.toFile().lastModified();
         try (var _ = checkout.lock("leme-train.lock");
                 var training =
@@ -61,31 +111,45 @@ final class CacheTraining implements AutoCloseable {
             if (cache.toFile().lastModified() != stale) {
                 return;
             }
+            training.inBackground = inBackground;
             if (training.run()) {
-                training.saveLibraries(program);
-                training.saveCaches(cache);
+                training.saveLibraries(programOf(name));
+                training.saveCache(cache);
             } else {
-                say("the training failed; " + program + " starts without a cache");
+                say("the training of " + name + " failed, so it has no cache");
             }
         }
     }
 
+    private static String programOf(String name) {
+        return name.replaceFirst("-(nodes|terminal)$", "");
+    }
+
+    private static Path cacheOf(Checkout checkout, String name) {
+        return checkout.output(programOf(name), name.replace(programOf(name), "leme") + ".aot");
+    }
+
     /// @return whether a cache was recorded
     boolean run() throws IOException, InterruptedException {
-        say("training the AOT cache of " + name + ", which takes about a minute");
+        say("training the AOT cache of " + name + ", which takes up to a minute");
+        long begun = directory.toFile().lastModified();
         if (!(name.equals("raft-store") ? trainMembers() : trainGateway())) {
+            // Nobody would see the warning, and the next attempt may find the machine less busy.
+            if (inBackground) {
+                return false;
+            }
             say("the training of " + name + " ended early, so its first requests will be slower");
         }
-        // RocksDB deletes its library when the server exits.
-        checkout.run("cp", "-R", directory.resolve("server0"), directory.resolve("native"));
-        servers.forEach(Process::destroy);
+        servers.forEach(server -> server.toHandle().destroy());
         for (Process server : servers) {
             server.waitFor();
         }
-        return directory.resolve("server.aot").toFile().length() > 0;
+        // The script then sees that the cache is stale if a jar has changed during the training.
+        var recorded = directory.resolve("recorded.aot").toFile();
+        return recorded.length() > 0 && recorded.setLastModified(begun);
     }
 
-    /// Three members with TLS. The first also accepts clients without TLS.
+    /// Three members with TLS. The first records the cache, and also accepts clients without TLS.
     private boolean trainMembers() throws IOException, InterruptedException {
         runClient(QUICK, "bench certificates keys");
         Files.copy(
@@ -114,7 +178,7 @@ final class CacheTraining implements AutoCloseable {
                             .formatted(i, listen, urls.get(i), urls.get(i + 3), cluster));
         }
         String endpoints = String.join(",", urls.subList(0, 3)) + plain;
-        return awaitLine("ready to serve client requests")
+        return awaitLine(0, "ready to serve client requests")
                 && runClient(QUICK, "bench train --cacert keys/ca.crt --endpoints " + endpoints);
     }
 
@@ -122,89 +186,87 @@ final class CacheTraining implements AutoCloseable {
         String up =
                 "up --data-dir data --client-port %d --peer-port %d --secure-port %d"
                         .formatted(ports.get(0), ports.get(1), ports.get(2));
+        if (name.endsWith("-terminal")) {
+            return trainTerminal(up);
+        }
         if (name.endsWith("-nodes")) {
             startServer("-XX:TieredStopAtLevel=4" + RECORD, up + " --nodes 3");
-            return awaitLine("Leme is ready")
+            return awaitLine(0, "Leme is ready")
                     && runClient("", "bench workloads --kubeconfig data/kubeconfig");
         }
         // It profiles and never optimizes, as trained.options expects.
         startServer("-XX:TieredStopAtLevel=3" + BLOCKING + RECORD, up);
-        if (!awaitLine("Leme is ready")) {
-            return false;
-        }
-        // One command stands for all clients of a gateway, which share most of their classes.
-        String log = "log namespaces --since 1h --kubeconfig data/kubeconfig";
-        if (!runClient("-XX:AOTCacheOutput=terminal.aot", log)) {
-            say("the training of 'leme log' failed, so it will start more slowly");
-        }
-        return runClient(QUICK, "bench train-gateway --kubeconfig data/kubeconfig");
+        return awaitLine(0, "Leme is ready")
+                && runClient(QUICK, "bench train-gateway --kubeconfig data/kubeconfig");
     }
 
+    private boolean trainTerminal(String up) throws IOException, InterruptedException {
+        String url = "http://127.0.0.1:" + ports.get(3);
+        startServer(QUICK, up);
+        String store =
+                "store --listen-client-urls %1$s --advertise-client-urls %1$s".formatted(url);
+        startServer(QUICK, store + " --listen-peer-urls http://127.0.0.1:" + ports.get(4));
+        String option = "-Dleme.training=\"" + COMMANDS.formatted(url).replace("\n", "\\n") + '"';
+        Files.writeString(directory.resolve("options"), option);
+        return awaitLine(0, "Leme is ready")
+                && awaitLine(1, "ready to serve client requests")
+                && runClient("@options" + RECORD, "kv put a b --endpoints " + url);
+    }
+
+    /// The server ends with its input, and so also if this process is killed.
     private void startServer(String javaOptions, String arguments) throws IOException {
-        servers.add(start("server" + servers.size(), javaOptions, arguments));
+        String words = arguments + " --exit-on-stdin-close";
+        ProcessBuilder server = process("server" + servers.size(), javaOptions, words);
+        if (inBackground && Checkout.isInstalled("chrt")) {
+            server.command().addAll(0, List.of("chrt", "--idle", "0"));
+        }
+        servers.add(server.start());
     }
 
+    /// A client has no idle priority, because it may build the benchmarks while others wait for the
+    /// build's lock.
     private boolean runClient(String javaOptions, String arguments)
             throws IOException, InterruptedException {
-        return start("client", javaOptions, arguments).waitFor() == 0;
+        clients.add(process("client", javaOptions, arguments).start());
+        return clients.getLast().waitFor() == 0;
     }
 
-    private Process start(String role, String javaOptions, String arguments) throws IOException {
+    private ProcessBuilder process(String role, String javaOptions, String arguments)
+            throws IOException {
         ProcessBuilder process = checkout.process(script, List.of(arguments.split("\\s+")));
-        Path libraries = Files.createDirectories(directory.resolve(role));
-        process.environment().put("ROCKSDB_SHAREDLIB_DIR", libraries.toString());
-        process.environment().putAll(Map.of("LEME_AOT", "off", "LEME_JAVA_OPTS", javaOptions));
+        Map<String, String> environment = process.environment();
+        environment.keySet().removeIf(variable -> variable.startsWith("LEME_"));
+        environment.put("LEME_TRAINING", programOf(name));
+        environment.putAll(Map.of("LEME_AOT", "off", "LEME_JAVA_OPTS", javaOptions));
         return process.directory(directory.toFile())
-                .redirectInput(Path.of("/dev/null").toFile())
+                .redirectInput(ProcessBuilder.Redirect.PIPE)
                 .redirectErrorStream(true)
-                .redirectOutput(directory.resolve(role + ".log").toFile())
-                .start();
+                .redirectOutput(directory.resolve(role + ".log").toFile());
     }
 
     /// Waits at most two minutes, and no longer than the server runs.
-    private boolean awaitLine(String text) throws IOException, InterruptedException {
-        for (int i = 0; i < 600 && !servers.getFirst().waitFor(Duration.ofMillis(200)); i++) {
-            if (Checkout.read(directory.resolve("server0.log")).contains(text)) {
+    private boolean awaitLine(int server, String text) throws IOException, InterruptedException {
+        for (int i = 0; i < 600 && !servers.get(server).waitFor(Duration.ofMillis(200)); i++) {
+            if (Checkout.read(directory.resolve("server" + server + ".log")).contains(text)) {
                 return true;
             }
         }
         return false;
     }
 
-    /// The cache of the terminal commands, if one was recorded, goes beside that of the server.
-    void saveCaches(Path cache) throws IOException {
-        Files.move(directory.resolve("server.aot"), cache, StandardCopyOption.REPLACE_EXISTING);
-        if (Files.exists(directory.resolve("terminal.aot"))) {
-            Path terminal = Path.of(cache.toString().replaceFirst("\\.aot$", "-terminal.aot"));
-            Files.move(
-                    directory.resolve("terminal.aot"),
-                    terminal,
-                    StandardCopyOption.REPLACE_EXISTING);
-        }
+    void saveCache(Path cache) throws IOException {
+        Files.move(directory.resolve("recorded.aot"), cache, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /// The old files are deleted and not overwritten, because running servers have mapped them.
-    private void saveLibraries(String program) throws IOException, InterruptedException {
+    /// Each file is replaced by a rename, because servers have mapped it, or are about to.
+    private void saveLibraries(String program) throws IOException {
         Path libraries = directory.resolve("native");
-        // Only on Linux do Netty's libraries have names that the JVM looks for.
-        String platform =
-                ReleaseTree.localPlatform(checkout)
-                        .replace("-musl", "")
-                        .replace("aarch64", "aarch_64");
-        for (Path jar : checkout.classPath(program)) {
-            if (platform.startsWith("linux")
-                    && jar.toString().matches(".*/netty-[^/]*-" + platform + "\\.jar")) {
-                try (var zip = FileSystems.newFileSystem(jar)) {
-                    for (Path file : Checkout.walk(zip.getPath("META-INF/native"))) {
-                        if (file.toString().endsWith(".so")) {
-                            Files.copy(file, libraries.resolve(file.getFileName().toString()));
-                        }
-                    }
-                }
-            }
+        ReleaseLibraries.copyNative(
+                checkout.classPath(program), libraries, ReleaseTree.localPlatform(checkout));
+        Path saved = Files.createDirectories(checkout.output(program, "native"));
+        for (Path file : Checkout.walk(libraries).stream().filter(Files::isRegularFile).toList()) {
+            Files.move(file, saved.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
         }
-        Checkout.delete(checkout.output(program, "native"));
-        Files.move(libraries, checkout.output(program, "native"));
     }
 
     /// Below the range from which Linux takes the ports of outgoing connections.
@@ -228,9 +290,9 @@ final class CacheTraining implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (Process server : servers) {
-            server.descendants().forEach(ProcessHandle::destroyForcibly);
-            server.destroyForcibly().onExit().join();
+        for (Process process : Stream.concat(clients.stream(), servers.stream()).toList()) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().onExit().join();
         }
         Checkout.delete(directory);
     }

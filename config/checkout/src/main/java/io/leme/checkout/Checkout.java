@@ -142,6 +142,7 @@ final class Checkout {
         String hidden = "(ETCD_|ETCDCTL_|NOTIFY_SOCKET|WATCHDOG_).*|KUBECONFIG";
         process.environment().keySet().removeIf(name -> name.matches(hidden));
         process.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        process.environment().putIfAbsent("LEME_AOT", "manual");
         return process;
     }
 

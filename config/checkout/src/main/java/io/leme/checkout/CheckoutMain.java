@@ -14,8 +14,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /// Runs a command of the checkout, or a step that precedes another command: the system property
-/// `leme.build` names a program to build, and `leme.train` a cache to train. The arguments are
-/// always the user's words, so that a request for help or a mistyped command starts no build.
+/// `leme.build` names a program to build, and `leme.train` a cache to train. The arguments are the
+/// user's words, so that a request for help or a mistyped command starts no build. With
+/// `leme.train.beside`, several caches are trained in the background.
 public final class CheckoutMain {
     /// Tells the script that help was printed in place of a step.
     private static final int HELP_PRINTED = 64;
@@ -58,6 +59,7 @@ public final class CheckoutMain {
     private static int run(List<String> words) throws IOException, InterruptedException {
         String program = System.getProperty("leme.build");
         String cache = System.getProperty("leme.train");
+        String server = System.getProperty("leme.train.beside");
         Path root = Path.of(System.getProperty("leme.checkout"));
         OptionalInt answer =
                 HelpMain.pluginOr(CheckoutCommands.TREE).answer(words, System.out, System.err);
@@ -67,8 +69,10 @@ public final class CheckoutMain {
         }
         if (program != null) {
             new IncrementalBuild(new Checkout(root)).program(program);
+        } else if (cache != null && server != null) {
+            CacheTraining.inBackground(new Checkout(root), List.of(cache.split(",")), server);
         } else if (cache != null) {
-            CacheTraining.inCheckout(new Checkout(root), cache);
+            CacheTraining.inCheckout(new Checkout(root), cache, false);
         } else {
             CommandLine line = CommandLine.parse(CheckoutCommands.ROOT, words).check();
             switch (line.command().name()) {

@@ -44,6 +44,21 @@ final class ReleaseLibraries {
             names.add(libraries.copy(jar));
         }
         Files.write(release.resolve("lib/classpath"), names);
+        copyNative(jars, release.resolve("lib/native"), platform);
+    }
+
+    /// Unpacks the native libraries of the platform, if that is Linux.
+    static void copyNative(List<Path> jars, Path folder, String platform) throws IOException {
+        for (Path jar : platform.startsWith("linux") ? jars : List.<Path>of()) {
+            try (var source = new ZipFile(jar.toFile())) {
+                for (ZipEntry entry : source.stream().toList()) {
+                    if (NATIVE.matcher(entry.getName()).matches()
+                            && isFor(platform, entry.getName())) {
+                        copyTo(folder, source, entry);
+                    }
+                }
+            }
+        }
     }
 
     private String copy(Path jar) throws IOException {
@@ -53,7 +68,8 @@ final class ReleaseLibraries {
                 var target = new ZipOutputStream(file)) {
             target.setMethod(ZipOutputStream.STORED);
             for (ZipEntry entry : source.stream().toList()) {
-                if (NATIVE.matcher(entry.getName()).matches() && !staysInJar(source, entry)) {
+                if (NATIVE.matcher(entry.getName()).matches()
+                        && (platform.startsWith("linux") || !isFor(platform, entry.getName()))) {
                     continue;
                 }
                 if (!DOC_SERVICE_PAGE.matcher(entry.getName()).matches()) {
@@ -64,19 +80,7 @@ final class ReleaseLibraries {
         return name;
     }
 
-    /// Moves a native library of this platform out of its jar, on Linux.
-    private boolean staysInJar(ZipFile source, ZipEntry entry) throws IOException {
-        if (!isForPlatform(entry.getName())) {
-            return false;
-        }
-        if (!platform.startsWith("linux")) {
-            return true;
-        }
-        copyTo(release.resolve("lib/native"), source, entry);
-        return false;
-    }
-
-    private boolean isForPlatform(String file) {
+    private static boolean isFor(String platform, String file) {
         if (file.contains("/libzstd-jni-")) {
             String folder = platform.startsWith("linux") ? "linux/amd64/" : "darwin/x86_64/";
             return file.startsWith(

@@ -165,7 +165,7 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
                 if (!training.run()) {
                     throw new IOException("the training failed; LEME_AOT=off packs without caches");
                 }
-                training.saveCaches(folder().resolve("lib/" + cache + ".aot"));
+                training.saveCache(folder().resolve("lib/" + cache + ".aot"));
             }
         }
     }

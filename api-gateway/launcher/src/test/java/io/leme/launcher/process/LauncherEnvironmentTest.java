@@ -78,7 +78,7 @@ class LauncherEnvironmentTest {
                 """
                 parts=$0 home=$1
                 for part in environment memory jvm; do . "$parts/$part.sh"; done
-                class_path_of() { echo .; }
+                find_jars() { jars=(.); }
                 jvm raft-store StoreMain -Xlog:gc -XshowSettings:properties
                 exec "${words[@]:0:${#words[@]}-1}" -version
                 """;

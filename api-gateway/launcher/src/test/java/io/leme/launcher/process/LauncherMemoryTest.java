@@ -73,9 +73,7 @@ class LauncherMemoryTest {
         String script =
                 """
                 find_memory() { memory=%d; }
-                has_cache() { :; }
-                cache_of() { :; }
-                native_folder() { :; }
+                find_cache() { cache=a.aot native=none; }
                 LEME_AOT=on use_prepared_files %s
                 echo "${options[@]}"
                 """
@@ -216,7 +214,7 @@ class LauncherMemoryTest {
                 find_memory() { memory=%d; }
                 nproc() { echo "${machine:-2}"; }
                 for_control_groups() { :; }
-                class_path_of() { :; }
+                find_jars() { jars=(.); }
                 home= %s
                 jvm module %sMain
                 printf '%%s\\n' "${words[@]}"

@@ -3,14 +3,18 @@ package io.leme.launcher.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.leme.fixtures.Eventually;
 import io.leme.fixtures.SourceTree;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -92,17 +96,57 @@ class LauncherTest {
     }
 
     @Test
-    void aStartBuildsOnlyWhatItRunsAndTrainsNothing() throws Exception {
+    void aStartBuildsOnlyWhatItRuns() throws Exception {
         Files.writeString(
                 tree.resolve("mvnw"),
                 "#!/bin/sh\necho \"$@\"\necho '[INFO] Building Leme wire 1.0   [3/10]'\n");
 
-        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--nodes=x"))
-                .contains("[3/10] wire", "'./leme build' trains one")
-                .doesNotContain("training");
+        assertThat(run(tree, List.of(), "./leme", "up", "--nodes=x")).contains("[3/10] wire");
         assertThat(tree.resolve("target/leme-build.log"))
                 .content()
                 .contains("-Dmaven.test.skip=true", "--projects api-gateway/launcher");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"LEME_AOT=manual", "CI=true"})
+    void testsAndContinuousIntegrationStartNoTraining(String setting) throws Exception {
+        assertThat(run(tree, List.of("LEME_AOT=on", setting), "./leme", "up", "--nodes=x"))
+                .contains("'./leme build' trains one");
+        assertThat(attempts()).isEmpty();
+        assertThat(tree.resolve("target/leme-train.log")).doesNotExist();
+    }
+
+    /// The last act of a training that is stopped is to allow the next attempt.
+    @Test
+    void aTrainingInTheBackgroundEndsWithItsServer() throws Exception {
+        withMemory(8192);
+
+        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--nodes=x"))
+                .contains("one is trained in the background");
+
+        Eventually.assertEventually(() -> assertThat(attempts()).isEmpty());
+        assertThat(tree.resolve("target/leme-train.log")).isEmptyFile();
+    }
+
+    @Test
+    void aSmallMachineTrainsNothingInTheBackground() throws Exception {
+        withMemory(2048);
+
+        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--nodes=x"))
+                .contains("'./leme build' trains one");
+        assertThat(attempts()).isEmpty();
+    }
+
+    private void withMemory(int megabytes) throws IOException {
+        Files.writeString(
+                tree.resolve("config/launcher/memory.sh"),
+                "find_memory() { memory=%d; }\n".formatted(megabytes),
+                StandardOpenOption.APPEND);
+    }
+
+    private String[] attempts() {
+        File target = tree.resolve("api-gateway/launcher/target").toFile();
+        return Objects.requireNonNull(target.list((_, name) -> name.endsWith(".attempt")));
     }
 
     @Test
