@@ -46,7 +46,7 @@ final class CallbackTest extends WatcherTestBase {
         Thread caller = Thread.currentThread();
         while (blocked.getCount() > 0) {
             var entered = new CompletableFuture<Void>();
-            var unused =
+            var _ =
                     client.kv()
                             .putAsync(B, B, PutOptions.standard())
                             .thenRun(() -> {
