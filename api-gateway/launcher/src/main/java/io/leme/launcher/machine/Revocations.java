@@ -1,6 +1,5 @@
 package io.leme.launcher.machine;
 
-import io.grpc.Status;
 import io.leme.client.kv.Operation;
 import io.leme.gateway.authn.RevocationCheck;
 import io.leme.launcher.machine.ClusterStore.Versioned;
