@@ -35,9 +35,4 @@ public record Anomaly(
                 .map(edit -> checks.violations(history.with(edit)))
                 .map(found -> found.stream().anyMatch(each -> each.guarantee() == guarantee));
     }
-
-    @Override
-    public String toString() {
-        return name;
-    }
 }

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 
 /// A Watch call to one member, read by blocking. It keeps the responses of each of its watches.
 public final class MemberWatchStream implements AutoCloseable {
-    private static final Duration WRITE_TIMEOUT = Duration.ofMillis(300);
+
     private static final Duration END_TIMEOUT = Duration.ofSeconds(1);
 
     /// The id in a response to a request for progress, which is meant for all watches.
@@ -53,19 +53,15 @@ public final class MemberWatchStream implements AutoCloseable {
                         member.channel(), WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
     }
 
-    public void create(WatchCreateRequest request) throws StatusException, InterruptedException {
-        create(request, WRITE_TIMEOUT);
-    }
-
     public void create(WatchCreateRequest request, Duration longest)
             throws StatusException, InterruptedException {
         requests.put(request.getWatchId(), request);
         send(WatchRequest.newBuilder().setCreateRequest(request), longest);
     }
 
-    public void requestProgress() throws StatusException, InterruptedException {
+    public void requestProgress(Duration longest) throws StatusException, InterruptedException {
         var progress = WatchProgressRequest.getDefaultInstance();
-        send(WatchRequest.newBuilder().setProgressRequest(progress), WRITE_TIMEOUT);
+        send(WatchRequest.newBuilder().setProgressRequest(progress), longest);
     }
 
     private void send(WatchRequest.Builder request, Duration longest)
@@ -81,18 +77,13 @@ public final class MemberWatchStream implements AutoCloseable {
     /// @throws StatusException if the stream has ended
     public Optional<WatchResponse> receive(Duration longest)
             throws StatusException, InterruptedException {
-        Optional<WatchResponse> response = read(longest);
-        response.ifPresent(this::keep);
-        return response;
-    }
 
-    private Optional<WatchResponse> read(Duration longest)
-            throws StatusException, InterruptedException {
         try {
             WatchResponse response = call.read(longest.toNanos(), TimeUnit.NANOSECONDS);
             if (response == null) {
                 throw Status.UNAVAILABLE.asException();
             }
+            keep(response);
             return Optional.of(response);
         } catch (TimeoutException quiet) {
             return Optional.empty();
@@ -120,8 +111,8 @@ public final class MemberWatchStream implements AutoCloseable {
     public void close() throws InterruptedException {
         call.cancel("done", null);
         try {
-            while (read(END_TIMEOUT).isPresent()) {
-                // Late responses belong to no record.
+            while (receive(END_TIMEOUT).isPresent()) {
+                // The records get these responses too.
             }
         } catch (StatusException _) {
             // The cancellation has arrived.

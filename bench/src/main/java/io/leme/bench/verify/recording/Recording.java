@@ -96,7 +96,8 @@ public final class Recording {
 
     private void follow(GrpcEndpoint server) throws InterruptedException {
         try (var stream = new MemberWatchStream(server, _ -> {})) {
-            stream.create(KeySpan.ALL.watch().setStartRevision(recordedRevision + 1).build());
+            var all = KeySpan.ALL.watch().setStartRevision(recordedRevision + 1);
+            stream.create(all.build(), QUIET);
             for (var next = stream.receive(QUIET);
                     next.isPresent() && !watcher.isStopped() && servers.get().contains(server);
                     next = stream.receive(QUIET)) {

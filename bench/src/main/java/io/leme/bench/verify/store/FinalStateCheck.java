@@ -12,6 +12,7 @@ import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseLeasesRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.TxnResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,9 +51,8 @@ record FinalStateCheck(Recording recording, RoundContext round) {
 
     private static Optional<List<KeyValue>> readKeys(RoamingCaller caller) {
         KvCall read = caller.send(Transactions.of(Transactions.op(KeySpan.ALL.range())));
-        return read.outcome()
-                .value()
-                .map(all -> all.getResponses(0).getResponseRange().getKvsList());
+        Optional<TxnResponse> response = read.outcome().value();
+        return response.map(all -> all.getResponses(0).getResponseRange().getKvsList());
     }
 
     private static boolean hasNoLeases(GrpcEndpoint server, RoamingCaller caller) {

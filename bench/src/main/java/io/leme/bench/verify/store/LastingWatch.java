@@ -10,7 +10,7 @@ import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.rpc.WatchResponse;
 
-/// A watch at a member of the follower, which has to outlast the promotion. [WatchCheck] verifies
+/// A watch at a member of the standby, which has to outlast the promotion. [WatchCheck] verifies
 /// its events. They are few and small, so they are read only afterwards.
 ///
 /// @param process of the member when the watch began

@@ -54,29 +54,18 @@ final class PromoteRun implements AutoCloseable {
         words.add(urls().map(URI::toString).collect(Collectors.joining(",", "--endpoints=", "")));
         var process = ServerProcess.start(words, log);
         stop = process::kill;
-        var _ =
-                process.process()
-                        .onExit()
-                        .thenAccept(ended -> success.complete(ended.exitValue() == 0));
+        CompletableFuture<Process> exit = process.process().onExit();
+        var _ = exit.thenAccept(ended -> success.complete(ended.exitValue() == 0));
     }
 
     /// Runs the command's code in this process, because the start of a JVM takes longer than a
     /// switch.
     void startThread() throws IOException {
         var out = new PrintStream(Files.newOutputStream(log), true, StandardCharsets.UTF_8);
-        Thread thread =
-                Thread.ofPlatform()
-                        .daemon()
-                        .start(() -> {
-                            try (out) {
-                                success.complete(execute(out));
-                            }
-                        });
-        stop = thread::interrupt;
+        stop = Thread.ofPlatform().daemon().start(() -> success.complete(execute(out)))::interrupt;
     }
 
     private boolean execute(PrintStream out) {
-
         try (var command = new PromoteCommand(urls().map(PromoteRun::plain).toList(), out)) {
             if (aborts) {
                 command.abort();
@@ -86,6 +75,8 @@ final class PromoteRun implements AutoCloseable {
         } catch (IOException failure) {
             out.println(failure.getMessage());
             return false;
+        } finally {
+            out.close();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.leme.bench.verify.store;
 
+import io.leme.bench.verify.store.PromoteRun.Stage;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -9,8 +10,8 @@ import java.util.stream.Stream;
 
 /// What has happened in the switches of a round or of a campaign.
 public final class SwitchCounts {
-    final Map<PromoteRun.Stage, Integer> kills = new EnumMap<>(PromoteRun.Stage.class);
-    final Map<PromoteRun.Stage, Integer> faults = new EnumMap<>(PromoteRun.Stage.class);
+    final Map<Stage, Integer> kills = new EnumMap<>(Stage.class);
+    final Map<Stage, Integer> faults = new EnumMap<>(Stage.class);
     int switches;
     int aborts;
     int lateAborts;
@@ -61,8 +62,8 @@ public final class SwitchCounts {
                         failedWrites);
     }
 
-    private static String text(Map<PromoteRun.Stage, Integer> counts) {
-        return Stream.of(PromoteRun.Stage.values())
+    private static String text(Map<Stage, Integer> counts) {
+        return Stream.of(Stage.values())
                 .map(stage ->
                         stage.name().toLowerCase(Locale.ROOT) + " " + counts.getOrDefault(stage, 0))
                 .collect(Collectors.joining(", "));

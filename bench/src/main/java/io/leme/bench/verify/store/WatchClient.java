@@ -21,16 +21,17 @@ record WatchClient(
     private static final int MAX_STREAM_MILLIS = 6000;
     private static final int MAX_REVISIONS_BACK = 1000;
     private static final int MAX_REVISIONS_AHEAD = 50;
+    private static final Duration WRITE_TIMEOUT = Duration.ofMillis(300);
     private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(150);
 
     void watchOnOneStream() throws InterruptedException {
         try (var stream = new MemberWatchStream(caller.anyMember(), recording::add)) {
             for (int id = 1 + random.nextInt(MAX_WATCHES); id > 0; id--) {
-                stream.create(request(id));
+                stream.create(request(id), WRITE_TIMEOUT);
             }
             var end = new WaitLimit(Duration.ofMillis(random.nextInt(MAX_STREAM_MILLIS)));
             while (!end.isOver() && !stopped.getAsBoolean()) {
-                stream.requestProgress();
+                stream.requestProgress(WRITE_TIMEOUT);
                 for (var next = new WaitLimit(PROGRESS_INTERVAL); !next.isOver(); ) {
                     var _ = stream.receive(PROGRESS_INTERVAL);
                 }

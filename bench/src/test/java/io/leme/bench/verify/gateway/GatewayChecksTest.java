@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -88,8 +89,8 @@ class GatewayChecksTest {
         assertThat(failedChecks()).isEmpty();
     }
 
-    static List<Anomaly> anomalies() {
-        return GatewayAnomalies.ALL;
+    static Stream<Named<Anomaly>> anomalies() {
+        return GatewayAnomalies.ALL.stream().map(each -> Named.of(each.name(), each));
     }
 
     @ParameterizedTest

@@ -153,6 +153,17 @@ class HistoryChecksTest {
     }
 
     @Test
+    void anIdIsGrantedOnce() {
+        script.leaseFact(7, Kind.GRANTED, 0);
+        assertCorrect();
+
+        script.leaseFact(7, Kind.GRANTED, 0);
+        assertThat(HistoryChecks.violations(script.history()))
+                .extracting(GuaranteeViolation::text)
+                .containsOnly("lease 7 was granted twice");
+    }
+
+    @Test
     void aRevokedLeaseGetsNoKey() {
         script.leaseFact(7, Kind.REVOKED, 1);
         assertCorrect();

@@ -85,6 +85,11 @@ class SwitchRoundTest {
                     });
 
             assertThat(round.report("").summary()).contains("both clusters take writes");
+
+            var _ = HistoryChecks.check(recording);
+            assertThat(directory.resolve("history.log"))
+                    .content()
+                    .contains("Commit[", " answered {");
         }
     }
 
