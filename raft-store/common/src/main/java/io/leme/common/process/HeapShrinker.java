@@ -6,7 +6,8 @@ import java.util.function.LongSupplier;
 
 /// Returns unused heap to the operating system after a peak. The serial and the parallel collector
 /// do that only in a full collection, which an idle process never runs. It pauses the process, so
-/// it is done once for each peak, when the process has been nearly idle for a while.
+/// it is done once for each peak, when the process has been nearly idle for a while. Each
+/// observation counts, because an average would still look idle when a light load has begun.
 final class HeapShrinker {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
@@ -19,8 +20,9 @@ final class HeapShrinker {
     private final Runnable shrink;
     private long restingBytes;
 
-    private long startMillis;
-    private long startProcessorMillis;
+    private long quietSinceMillis;
+    private long lastMillis;
+    private long lastProcessorMillis;
 
     /// @param quietLoad the part of one processor below which the process is quiet
     HeapShrinker(double quietLoad, LongSupplier committedBytes, Runnable shrink) {
@@ -50,13 +52,13 @@ final class HeapShrinker {
 
     /// Takes the processor time of the process so far.
     void observe(long millis, long processorMillis) {
-        boolean busy = processorMillis - startProcessorMillis > quietLoad * QUIET_MILLIS;
-        if (!busy && millis - startMillis < QUIET_MILLIS) {
+        boolean busy = processorMillis - lastProcessorMillis > quietLoad * (millis - lastMillis);
+        lastMillis = millis;
+        lastProcessorMillis = processorMillis;
+        if (!busy && millis - quietSinceMillis < QUIET_MILLIS) {
             return;
         }
-
-        startMillis = millis;
-        startProcessorMillis = processorMillis;
+        quietSinceMillis = millis;
         if (!busy
                 && committedBytes.getAsLong() - restingBytes
                         > Math.max(WORTHWHILE_BYTES, restingBytes / 4)) {

@@ -59,6 +59,19 @@ class MemoryWatchdogTest {
     }
 
     @Test
+    void theHeapDoesNotShrinkWhenALightLoadFollowsAPause() {
+        var committed = new AtomicLong(80 << 20);
+        var collections = new AtomicInteger();
+        var shrinker = new HeapShrinker(0.04, committed::get, collections::incrementAndGet);
+        committed.set(800 << 20);
+
+        LongStream.rangeClosed(1, 30)
+                .forEach(second -> shrinker.observe(second * 1000, Math.max(0, second - 10) * 50));
+
+        assertThat(collections).hasValue(0);
+    }
+
+    @Test
     @Tag("process")
     void aThreadWithoutDirectMemoryEndsTheProcess() throws Exception {
         Process process =
