@@ -30,7 +30,8 @@
   <subpackage name="cli">
     <allow pkg="io.leme"/>
     <allow pkg="ch.qos.logback"/>
-    <!-- The warm-up is a client of the API. -->
+    <!-- The warm-up waits for idle processors, and is a client of the API. -->
+    <allow class="com.sun.management.OperatingSystemMXBean"/>
     <allow class="com.fasterxml.jackson.databind.JsonNode"/>
   </subpackage>
 

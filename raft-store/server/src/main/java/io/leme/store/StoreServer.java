@@ -19,6 +19,7 @@ import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
 import io.leme.store.consensus.groupcommit.GroupCommitLimits;
 import io.leme.store.consensus.groupcommit.LeaderHistory;
+import io.leme.store.consensus.groupcommit.SchedulingRule;
 import io.leme.store.follow.Follower;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.config.RatisSettings;
@@ -53,7 +54,6 @@ import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.telemetry.Metrics;
-import io.leme.store.telemetry.ProcessorLoad;
 import io.leme.store.watch.ThrottledExecutor;
 import io.leme.store.watch.WatchHub;
 import java.io.IOException;
@@ -61,6 +61,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.InstantSource;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -326,7 +327,7 @@ public final class StoreServer implements AutoCloseable {
                         Ticker.SYSTEM,
                         state::format,
                         () -> state.position().timeMillis());
-        GroupCommit proposals = proposals(node, stored.hub, clock);
+        GroupCommit proposals = proposals(node, clock);
         node.needsCommitsAtOnce(() ->
                 stored.hub.counts().streams() > 0
                         || state.auth().hasUsers()
@@ -417,7 +418,7 @@ public final class StoreServer implements AutoCloseable {
                 cause -> halt.halt("the watch hub failed", cause));
     }
 
-    private GroupCommit proposals(RatisNode node, WatchHub hub, RevisionClock clock) {
+    private GroupCommit proposals(RatisNode node, RevisionClock clock) {
         ClusterSettings cluster = settings.cluster();
         LeaderHistory leaders = new LeaderHistory(Ticker.SYSTEM, cluster.electionTimeout());
         node.leadership().addListener(leaders);
@@ -434,8 +435,7 @@ public final class StoreServer implements AutoCloseable {
                                 new GroupCommitEnvironment(
                                         Ticker.SYSTEM,
                                         clock::envelopeMillis,
-                                        ProcessorLoad.SYSTEM,
-                                        hub::backlogReads,
+                                        EnumSet.allOf(SchedulingRule.class),
                                         threads.answers,
                                         threads.timers)));
         node.leadership().addListener(proposals);

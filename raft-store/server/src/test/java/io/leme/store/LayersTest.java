@@ -36,7 +36,6 @@ final class LayersTest {
             Set.of(
                     // One for the whole process.
                     "Ticker.<clinit>",
-                    "ProcessorLoad.<clinit>",
                     "TlsHandshakeHandler.<clinit>",
                     // Created by the state machine, which may hold no clock.
                     "ReadAhead.<init>",

@@ -4,11 +4,12 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import com.sun.management.OperatingSystemMXBean;
 import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.codec.schema.KindSchemas;
-import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -129,13 +130,14 @@ final class WarmUp implements AutoCloseable {
             }
 
             Runtime heap = Runtime.getRuntime();
-            // A reading covers the time up to the call before it, so these two are about the past.
-            var _ = ProcessorLoad.SYSTEM.getAsDouble();
-            Thread.sleep(PERIOD);
-            var _ = ProcessorLoad.SYSTEM.getAsDouble();
+            var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+            // A reading covers the time since the previous one, so the first is about the past.
+            var _ = system.getCpuLoad();
             while (periods++ < MAX_PERIODS) {
                 Thread.sleep(PERIOD);
-                if (ProcessorLoad.SYSTEM.isBelow(MAX_LOAD)) {
+                // It is negative while the load is unknown.
+                double load = system.getCpuLoad();
+                if (load >= 0 && load < MAX_LOAD) {
                     return heap.totalMemory() - heap.freeMemory() < heap.maxMemory() / 3;
                 }
             }

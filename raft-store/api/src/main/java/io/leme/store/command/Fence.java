@@ -1,8 +1,8 @@
 package io.leme.store.command;
 
 /// The CORRUPT alarm with which a standby stops the writes of its source. Its member id is a
-/// constant (16 bits), a random number of the standby (28) and the number of the attempt (20). So
-/// a late request to remove the fence of an aborted attempt can't remove that of another one.
+/// constant (16 bits), a random number of the standby (28) and the number of the attempt (20). So a
+/// late request to remove the fence of an aborted attempt can't remove that of another one.
 public record Fence(long id) {
     private static final long MARK = 0xfe9c;
     private static final int MARK_SHIFT = 48;

@@ -29,12 +29,4 @@ public interface EntryLog {
         /// The entry may be in the log: only applying it can tell.
         record Unknown(String why) implements Outcome {}
     }
-
-    /// Tells the log that entries are expensive at present, so that the next should wait for all
-    /// callers.
-    ///
-    /// @return whether a leader joins submissions into entries, which a single member does not
-    default boolean preferFewEntries() {
-        return false;
-    }
 }

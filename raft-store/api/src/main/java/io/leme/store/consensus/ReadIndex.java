@@ -9,11 +9,6 @@ public interface ReadIndex {
     /// [io.leme.store.error.StoreErrorException]: TIMEOUT, NO_LEADER, STOPPED.
     CompletableFuture<Void> await();
 
-    /// As [#await], once for many `callers`.
-    default CompletableFuture<Void> await(int callers) {
-        return await();
-    }
-
     /// Completes when a quorum has confirmed, after the call, that this member leads; otherwise
     /// fails with NOT_LEADER. For work that only the leader may do, such as lease renewals. Does
     /// not wait for the applied index.

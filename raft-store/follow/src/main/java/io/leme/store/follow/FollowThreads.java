@@ -3,8 +3,7 @@ package io.leme.store.follow;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.LockSupport;
 
-/// Starts the threads of a standby and lets them wait, so that a test can run them in virtual
-/// time.
+/// Starts the threads of a standby and lets them wait, so that a test can run them in virtual time.
 public interface FollowThreads {
     FollowThreads SYSTEM =
             new FollowThreads() {

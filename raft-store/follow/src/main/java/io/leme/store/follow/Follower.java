@@ -25,8 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -230,11 +230,11 @@ public final class Follower implements AutoCloseable {
         }
         return new Barrier(
                 parts.readIndex(),
-                callers ->
+                () ->
                         replica.state().isFollower()
                                 ? router.awaitSource()
                                 : parts.readIndex()
-                                        .await(callers)
+                                        .await()
                                         .thenCompose(_ ->
                                                 replica.state().isFollower()
                                                         ? router.awaitSource()
@@ -244,20 +244,14 @@ public final class Follower implements AutoCloseable {
     /// For health checks: a standby is ready with a complete copy, also without its source.
     public ReadIndex healthReadIndex() {
         return new Barrier(
-                parts.readIndex(),
-                callers -> parts.readIndex().await(callers).thenRun(this::requireData));
+                parts.readIndex(), () -> parts.readIndex().await().thenRun(this::requireData));
     }
 
-    private record Barrier(ReadIndex own, IntFunction<CompletableFuture<Void>> barrier)
+    private record Barrier(ReadIndex own, Supplier<CompletableFuture<Void>> barrier)
             implements ReadIndex {
         @Override
         public CompletableFuture<Void> await() {
-            return await(1);
-        }
-
-        @Override
-        public CompletableFuture<Void> await(int callers) {
-            return barrier.apply(callers);
+            return barrier.get();
         }
 
         @Override

@@ -14,8 +14,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/// The questions that the members of a standby ask each other. Only members with `--follow`
-/// answer.
+/// The questions that the members of a standby ask each other. Only members with `--follow` answer.
 final class FollowerMembers {
     private static final Duration QUICK = Duration.ofSeconds(1);
 

@@ -1,5 +1,5 @@
-/// Keeps an exact copy of another cluster, the *source*, and takes over from it. Such a cluster
-/// is a *standby*. Identifiers here, like the alerts, call it a follower; Raft's role is not meant.
+/// Keeps an exact copy of another cluster, the *source*, and takes over from it. Such a cluster is
+/// a *standby*. Identifiers here, like the alerts, call it a follower; Raft's role is not meant.
 ///
 /// The leader runs a [io.leme.store.follow.FollowSession] with one member of the source. It imports
 /// a snapshot and then copies the events of one watch, both through the log, so other members and

@@ -1,5 +1,6 @@
 package io.leme.store.ratis;
 
+import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
@@ -7,10 +8,9 @@ import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.consensus.Voter;
-import io.leme.store.consensus.groupcommit.BatchDelay;
-import io.leme.store.consensus.groupcommit.EntryPacing;
+import io.leme.store.consensus.groupcommit.LeaderGroupCommit;
+import io.leme.store.consensus.groupcommit.SchedulingRule;
 import io.leme.store.ratis.append.EntryRoute;
-import io.leme.store.ratis.append.EnvelopeLanes;
 import io.leme.store.ratis.append.LargeEntryCheck;
 import io.leme.store.ratis.append.LocalAppend;
 import io.leme.store.ratis.append.NetworkDelay;
@@ -49,10 +49,10 @@ import io.leme.store.ratis.peer.RatisPeerCalls;
 import io.leme.store.ratis.read.AppliedIndex;
 import io.leme.store.ratis.read.RatisReadIndex;
 import io.leme.store.ratis.replication.LineageGuard;
-import io.leme.store.telemetry.ProcessorLoad;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -233,8 +233,7 @@ final class NodeAssembly {
                 channels,
                 threads.timer(),
                 threads.completions(),
-                ticker,
-                ProcessorLoad.SYSTEM);
+                ticker);
     }
 
     private NetworkDelay newNetworkDelay() {
@@ -245,19 +244,18 @@ final class NodeAssembly {
     }
 
     private RatisLog newLog() {
-        var batcher =
-                new EnvelopeLanes(
-                        this::memberCount,
+        var own =
+                new LeaderGroupCommit.Log(
                         new LocalAppend(server.division())::append,
+                        RatisLog.USUAL_ENVELOPE_BYTES,
+                        this::memberCount,
+                        network::nanos);
+        var batcher =
+                new LeaderGroupCommit(
+                        own,
+                        EnumSet.allOf(SchedulingRule.class),
                         ticker,
-                        (largeBytes, retry) ->
-                                new EntryPacing(
-                                        largeBytes,
-                                        ticker,
-                                        ProcessorLoad.SYSTEM,
-                                        network::nanos,
-                                        BatchDelay.Alarm.on(threads.timer()),
-                                        retry));
+                        DelayedExecutor.on(threads.timer()));
         var large = new LargeEntryCheck(settings.maxEntryBytes(), membership, channels, ticker);
         var transport = new RatisLog.Transport(batcher, channels, large, network);
         return new RatisLog(leadership, transport, readIndex, threads.timer(), ticker);

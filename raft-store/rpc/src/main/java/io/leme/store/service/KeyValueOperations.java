@@ -277,7 +277,7 @@ public final class KeyValueOperations {
         private void requestReadIndex() {
             List<ReadTask<?>> requested = batch;
             batch = new ArrayList<>(requested.size());
-            CompletableFuture<Void> passed = readIndex.await(requested.size());
+            CompletableFuture<Void> passed = readIndex.await();
             if (passed.isDone()) {
                 read(requested, passed);
             } else {

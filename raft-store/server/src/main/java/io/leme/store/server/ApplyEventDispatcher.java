@@ -87,10 +87,6 @@ public final class ApplyEventDispatcher implements ApplyObserver {
         WatchHub target = hub;
         if (target != null) {
             target.changed(revisions);
-            GroupCommit writes = proposals;
-            if (writes != null && revisions.size() > 1) {
-                writes.delivering(target.readers());
-            }
         }
     }
 

@@ -6,10 +6,6 @@ import java.util.SequencedSet;
 /// The watchers of one client stream. Public methods may be called by any thread and queue a task
 /// for the hub; everything else belongs to the hub's thread.
 public final class HubWatchStream {
-    /// Watchers with no more queued bytes than this are not backlogged: it is what a few rounds of
-    /// delivery produce.
-    private static final long FEW_BYTES = 256 * 1024;
-
     final WatcherTable watchers = new WatcherTable();
     final WatchSendQueue sendQueue;
     final boolean isQuick;
@@ -27,9 +23,6 @@ public final class HubWatchStream {
     private final WatchHub hub;
     private final HistoryDelivery history;
 
-    /// The number of watchers that are counted as backlogged.
-    private int backlogged;
-
     private boolean closed;
 
     HubWatchStream(
@@ -38,8 +31,7 @@ public final class HubWatchStream {
         this.hub = hub;
         this.history = history;
         this.isQuick = sink.isQuick();
-        this.sendQueue =
-                new WatchSendQueue(sink, connection.queued, hub::unflushed, this::updateBacklog);
+        this.sendQueue = new WatchSendQueue(sink, connection.queued, hub::unflushed);
     }
 
     public void create(WatcherSpec request) {
@@ -88,9 +80,6 @@ public final class HubWatchStream {
     /// Has to be called when the sink is ready again.
     public void ready() {
         connection.execute(() -> {
-            if (backlogged > 0) {
-                hub.counters().countBacklogRead();
-            }
             sendQueue.drain();
             history.serve(this);
         });
@@ -101,23 +90,11 @@ public final class HubWatchStream {
         connection.execute(() -> {
             if (!closed) {
                 closed = true;
-                updateBacklog(0);
                 hub.closed(this);
                 sendQueue.clear();
                 last.run();
             }
         });
-    }
-
-    /// Watchers of a client that has let its queue fill up do not count, because writers should not
-    /// wait for it.
-    private void updateBacklog(long bytes) {
-        boolean backlog = !closed && bytes > FEW_BYTES && bytes < WatchSendQueue.MOST_BYTES;
-        if (backlog != backlogged > 0) {
-            int before = backlogged;
-            backlogged = backlog ? watchers.size() : 0;
-            hub.counters().addBacklogged(backlogged - before);
-        }
     }
 
     /// History is read only when the client has received most of what was queued.

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -66,10 +65,6 @@ public final class WatchHub implements AutoCloseable {
     /// The number of watchers that got events in the last round.
     private volatile int receivers;
 
-    /// Those of the [#receivers] whose clients were ready for the events.
-    private volatile int readers;
-
-    private int readersInRound;
     private long matchesInRound;
 
     /// The last revision that all synced watchers have received.
@@ -159,11 +154,6 @@ public final class WatchHub implements AutoCloseable {
         return counters.withPrevious.get() > 0 && counters.previousValues.mayContain(key);
     }
 
-    /// The number of watchers that got events in the last round, without those that do not read.
-    public int readers() {
-        return Math.min(readers, counters.watchers.get());
-    }
-
     public Counts counts() {
         return counters.counts();
     }
@@ -171,14 +161,6 @@ public final class WatchHub implements AutoCloseable {
     /// The bytes that watchers take.
     public Usage memory() {
         return memory.usage();
-    }
-
-    /// The number of times that clients have read while events waited for them; empty unless most
-    /// watchers, and at least 100, have such a backlog. Group commit delays writes by it. That
-    /// helps only against the events of these writes, so it is also empty while they reach few
-    /// watchers.
-    public OptionalLong backlogReads() {
-        return receivers <= FEW_RECEIVERS ? OptionalLong.empty() : counters.backlogReads();
     }
 
     WatchCounters counters() {
@@ -377,7 +359,6 @@ public final class WatchHub implements AutoCloseable {
 
     private void endRound(List<WatcherGroup> touched) {
         int sent = 0;
-        readersInRound = 0;
         for (WatcherGroup group : touched) {
             sent += send(group);
             group.endRound();
@@ -385,7 +366,6 @@ public final class WatchHub implements AutoCloseable {
         touched.clear();
         matchesInRound = 0;
         receivers = sent;
-        readers = readersInRound;
     }
 
     private void match(RevisionEvents revision, List<WatcherGroup> touched) {
@@ -422,8 +402,6 @@ public final class WatchHub implements AutoCloseable {
                 behind.add(watcher);
             } else if (!send(watcher, pieces)) {
                 behind.add(watcher);
-            } else if (watcher.stream.sendQueue.isEmpty()) {
-                readersInRound++;
             }
         }
         for (HubWatcher watcher : behind) {

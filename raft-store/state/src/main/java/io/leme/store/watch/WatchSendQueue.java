@@ -2,7 +2,6 @@ package io.leme.store.watch;
 
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Queues messages for a client that is not ready to receive them. Events are accepted up to a
@@ -16,7 +15,6 @@ final class WatchSendQueue {
     private final WatchSink sink;
     private final QueuedEvents all;
     private final Consumer<WatchSendQueue> unflushed;
-    private final LongConsumer level;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
     private @Nullable EventBatch lastCharged;
     private long bytes;
@@ -27,16 +25,10 @@ final class WatchSendQueue {
     private record Waiting(WatchMessage message, long charge) {}
 
     /// @param unflushed called when a message was sent; has to call [#flush] soon
-    /// @param level called with the number of queued bytes after each change
-    WatchSendQueue(
-            WatchSink sink,
-            QueuedEvents all,
-            Consumer<WatchSendQueue> unflushed,
-            LongConsumer level) {
+    WatchSendQueue(WatchSink sink, QueuedEvents all, Consumer<WatchSendQueue> unflushed) {
         this.sink = sink;
         this.all = all;
         this.unflushed = unflushed;
-        this.level = level;
     }
 
     /// Returns false when the queue is full.
@@ -64,7 +56,6 @@ final class WatchSendQueue {
         }
         waiting.add(new Waiting(message, charge));
         bytes += charge;
-        level.accept(bytes);
     }
 
     /// Sends queued messages as long as the client is ready.
@@ -75,7 +66,6 @@ final class WatchSendQueue {
         if (waiting.isEmpty()) {
             lastCharged = null;
         }
-        level.accept(bytes);
         askForRequests();
     }
 

@@ -53,21 +53,6 @@ class WatchHubTest {
         }
     }
 
-    @Test
-    void writesDoNotWaitForAClientThatStopsReading() {
-        try (HubUnderTest under = new HubUnderTest()) {
-            RecordingSink stalled = new RecordingSink();
-            watchEverything(under, stalled);
-            watchEverything(under, new RecordingSink());
-            stalled.setReady(false);
-
-            under.commit(new Change("k", Optional.of("v")));
-            under.rest();
-
-            assertThat(under.hub.readers()).isOne();
-        }
-    }
-
     /// Their streams stop reading, each at another revision, and go on together.
     @Test
     @Tag("slow")
@@ -109,72 +94,6 @@ class WatchHubTest {
                         .allSatisfy((id, seen) -> assertThat(seen).hasSize(puts).isSorted());
             }
         }
-    }
-
-    @Test
-    void manyWatchersWaitUntilTheirClientHasReadOrStoppedReading() {
-        String value = "x".repeat(100 << 10);
-        try (HubUnderTest under = new HubUnderTest()) {
-            RecordingSink client = new RecordingSink();
-            HubWatchStream stream = watchEverything(under, client);
-            for (int more = 1; more < 100; more++) {
-                stream.create(new WatcherSpec(0, EVERYTHING, 0, false, false));
-            }
-            client.setReady(false);
-            commit(under, value, 2);
-            assertThat(under.hub.counters().isBacklogged()).as("for a little").isFalse();
-            commit(under, value, 1);
-            assertThat(under.hub.counters().isBacklogged()).as("for more").isTrue();
-
-            assertThat(under.hub.backlogReads()).hasValue(0);
-
-            client.setReady(true);
-            stream.ready();
-            under.rest();
-            assertThat(under.hub.counters().isBacklogged()).as("sent").isFalse();
-            assertThat(under.hub.backlogReads()).isEmpty();
-
-            client.setReady(false);
-            commit(under, value, 3);
-            assertThat(under.hub.counters().isBacklogged()).as("for more again").isTrue();
-            assertThat(under.hub.backlogReads()).as("it has read once").hasValue(1);
-            commit(under, value, 200);
-            assertThat(under.hub.counters().isBacklogged())
-                    .as("a client that reads nothing")
-                    .isFalse();
-        }
-    }
-
-    @Test
-    void fewWatchersAndThoseOfAnEndedStreamDoNotCountAsWaiting() {
-        String value = "x".repeat(1 << 20);
-        try (HubUnderTest under = new HubUnderTest()) {
-            RecordingSink client = new RecordingSink();
-            HubWatchStream few = watchEverything(under, client);
-            client.setReady(false);
-            commit(under, value, 1);
-            assertThat(under.hub.counters().isBacklogged()).as("one").isFalse();
-
-            for (int more = 0; more < 200; more++) {
-                few.create(new WatcherSpec(0, EVERYTHING, 0, false, false));
-            }
-            client.setReady(true);
-            few.ready();
-            under.rest();
-            client.setReady(false);
-            commit(under, value, 1);
-            assertThat(under.hub.counters().isBacklogged()).isTrue();
-            few.close(() -> {});
-            under.rest();
-            assertThat(under.hub.counters().isBacklogged()).as("ended").isFalse();
-        }
-    }
-
-    private static void commit(HubUnderTest under, String value, int puts) {
-        for (int i = 0; i < puts; i++) {
-            under.commit(new Change("k", Optional.of(value)));
-        }
-        under.rest();
     }
 
     /// As after a restart of their member.

@@ -61,19 +61,6 @@ class WatchNeighbourTest {
     }
 
     @Test
-    void aBacklogDoesNotDelayWritesOfOtherKeys() {
-        watch(100, spec("k", false));
-        client.setReady(false);
-        put("k", 300 << 10);
-        under.rest();
-        assertThat(under.hub.backlogReads()).isPresent();
-
-        put("other", 1);
-        under.rest();
-        assertThat(under.hub.backlogReads()).isEmpty();
-    }
-
-    @Test
     void overlappingRangesShortenARound() {
         for (int i = 0; i < 1000; i++) {
             neighbour.create(spec(new KeyInterval(Bytes.utf8("a"), Bytes.utf8("z" + i)), false));

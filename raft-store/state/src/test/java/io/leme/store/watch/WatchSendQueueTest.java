@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class WatchSendQueueTest {
     private final QueuedEvents all = new QueuedEvents(2000);
     private final RecordingSink client = new RecordingSink();
-    private final WatchSendQueue first = new WatchSendQueue(client, all, _ -> {}, _ -> {});
-    private final WatchSendQueue second = new WatchSendQueue(client, all, _ -> {}, _ -> {});
+    private final WatchSendQueue first = new WatchSendQueue(client, all, _ -> {});
+    private final WatchSendQueue second = new WatchSendQueue(client, all, _ -> {});
 
     @BeforeEach
     void stopReading() {
@@ -51,8 +51,8 @@ class WatchSendQueueTest {
 
     @Test
     void aConnectionIsFullWhenItsQueuedBytesReachTheFreeBytes() {
-        var greedy = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
-        var other = new WatchSendQueue(client, all.share(), _ -> {}, _ -> {});
+        var greedy = new WatchSendQueue(client, all.share(), _ -> {});
+        var other = new WatchSendQueue(client, all.share(), _ -> {});
         greedy.add(events(1000));
         other.add(events(400));
         assertThat(greedy.takesEvents(events(1).batch())).isFalse();

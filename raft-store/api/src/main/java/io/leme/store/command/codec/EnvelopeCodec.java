@@ -75,6 +75,23 @@ public final class EnvelopeCodec {
         return millis > Envelope.UNKNOWN_TIME ? OptionalLong.of(millis) : OptionalLong.empty();
     }
 
+    /// The number of commands in the first envelope of a log entry, or 1 if it does not begin with
+    /// an envelope of a known version. Decodes no command.
+    public static int firstCommandCount(ByteBuffer entry) {
+        var input = new ByteInput(entry.duplicate());
+        try {
+            int version = input.octet();
+            input.fixed64();
+            input.fixed64();
+            if (version == WITH_TIME) {
+                input.varint();
+            }
+            return version == WITHOUT_TIME || version == WITH_TIME ? input.count() : 1;
+        } catch (MalformedBytesException e) {
+            return 1;
+        }
+    }
+
     private static Envelope envelope(ByteInput input) {
         int version = input.octet();
         if (version != WITHOUT_TIME && version != WITH_TIME) {

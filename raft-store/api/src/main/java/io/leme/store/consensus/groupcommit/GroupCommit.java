@@ -1,6 +1,7 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.AlignedTimer;
+import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Author;
 import io.leme.store.command.Command;
@@ -31,9 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Puts many commands into one log entry (group commit).
 ///
-/// A command leaves at once when no entry is in flight. Otherwise it waits with others until
-/// [EntryPacing] lets the next entry leave, so batches grow with the load. A write whose call has
-/// ended by then does not leave.
+/// [WriteScheduler] decides when commands leave. A write whose call has ended by then does not
+/// leave.
 ///
 /// An entry that is certainly not in the log is sent again, under a new sequence number, until its
 /// commands time out. One whose outcome is unknown is never sent again: its commands are answered
@@ -47,6 +47,10 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private static final Duration RESUBMIT_DELAY = Duration.ofMillis(20);
     private static final Duration TIMEOUT_CHECK = Duration.ofMillis(100);
 
+    /// A connection is forgotten, with its apply time, after one or two such periods without a
+    /// write.
+    private static final Duration IDLE_FLOW = Duration.ofMillis(500);
+
     /// With room for the longest author, so that the size limit is the same for all callers.
     private static final int ENVELOPE_OVERHEAD = 64 + Author.MAX_BYTES;
 
@@ -57,17 +61,15 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private final Ticker ticker;
     private final LongSupplier timeMillis;
     private final CompletionExecutors completions;
-    private final BatchDelay.Alarm alarm;
+    private final DelayedExecutor timer;
     private final LongAdder failed = new LongAdder();
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final WriteBudget budget;
-    private final ProposalQueue queue;
-    private final InFlightEntries inFlight;
-    private final WatchBackpressure watchers;
-    private final LeaderBatching leaderBatching;
+    private final WriteScheduler<Proposal> scheduler;
+    private final PendingProposals pending;
     private boolean closed;
     private long lastAppliedNanos;
+    private long forgottenNanos;
 
     /// Used by the apply thread alone.
     private long applyingNanos = CallStages.NEVER;
@@ -87,33 +89,19 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         this.ticker = environment.ticker();
         this.timeMillis = environment.timeMillis();
         this.completions = environment.completions();
-        this.alarm = BatchDelay.Alarm.on(environment.timers());
+        this.timer = DelayedExecutor.on(environment.timers());
         this.lastAppliedNanos = ticker.nanos();
-        this.budget = new WriteBudget(ticker, environment.load(), log::roundTripNanos);
-        this.queue =
-                new ProposalQueue(limits, budget, ticker, new RetryAlarm(alarm, this::sendDue));
-        this.watchers =
-                new WatchBackpressure(
-                        ticker,
-                        environment.load(),
-                        environment.watcherReads(),
-                        alarm,
+        this.forgottenNanos = lastAppliedNanos;
+        this.scheduler =
+                new WriteScheduler<>(
+                        new WriteScheduler.Environment(
+                                environment.rules(), ticker, log::roundTripNanos, timer),
+                        limits.maxQueuedCommands(),
+                        limits.maxBatchCommands(),
+                        limits.maxBatchBytes(),
                         this::sendDue);
-        this.leaderBatching = new LeaderBatching(ticker);
-        this.inFlight =
-                new InFlightEntries(
-                        firstSequence,
-                        queue,
-                        new EntryPacing(
-                                        limits.largeBatchBytes(),
-                                        ticker,
-                                        environment.load(),
-                                        log::roundTripNanos,
-                                        alarm,
-                                        this::sendDue)
-                                .forEnvelopes(),
-                        watchers,
-                        leaderBatching);
+        this.pending = new PendingProposals(firstSequence, scheduler, limits);
+
         AlignedTimer.repeat(environment.timers(), ticker, TIMEOUT_CHECK, this::expire);
     }
 
@@ -140,7 +128,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
             if (closed) {
                 return StoreError.STOPPED.failedFuture();
             }
-            if (!queue.offer(proposal)) {
+            if (!pending.offer(proposal)) {
                 return StoreError.TOO_MANY_REQUESTS.failedFuture();
             }
         } finally {
@@ -160,8 +148,8 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         List<InFlightEntry> uncertain;
         lock.lock();
         try {
-            inFlight.entries().stream().filter(entry -> entry.submitted).forEach(inFlight::release);
-            uncertain = inFlight.entries().stream().filter(entry -> entry.uncertain).toList();
+            pending.entries().stream().filter(entry -> entry.submitted).forEach(pending::release);
+            uncertain = pending.entries().stream().filter(entry -> entry.uncertain).toList();
         } finally {
             lock.unlock();
         }
@@ -177,7 +165,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private void abandon(InFlightEntry entry) {
         lock.lock();
         try {
-            if (inFlight.remove(entry.sequence) == null) {
+            if (pending.remove(entry.sequence) == null) {
                 return;
             }
         } finally {
@@ -195,46 +183,22 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     ///
     /// @return takes the index of each command after its execution
     public IntConsumer executing(Envelope envelope) {
-        if (isLargeWrite(envelope)) {
-            inFlight.noteLargeWrite();
-        }
-        boolean lighter = queue.hasLighterCommand(envelope);
-        if (!lighter && envelope.origin() != self) {
+        if (envelope.origin() != self) {
             return _ -> {};
         }
+
         lock.lock();
         try {
-            if (lighter) {
-                budget.lighterClientWrote();
-            }
-            InFlightEntry entry =
-                    envelope.origin() == self ? inFlight.get(envelope.sequence()) : null;
+            InFlightEntry entry = pending.get(envelope.sequence());
             return entry == null ? _ -> {} : entry.timer(ticker);
         } finally {
             lock.unlock();
         }
     }
 
-    /// A large write has an envelope of its own ([Proposal#leavesAlone]).
-    private static boolean isLargeWrite(Envelope envelope) {
-        List<Command> commands = envelope.commands();
-        return commands.size() == 1 && WriteLane.of(commands.getFirst()) == WriteLane.LARGE;
-    }
-
-    /// As [WriteBudget#synced].
+    /// As [WriteScheduler#synced].
     public void synced(long nanos) {
-        budget.synced(nanos);
-    }
-
-    /// As [WatchBackpressure#delivering].
-    public void delivering(int receivers) {
-        watchers.delivering(receivers);
-        if (receivers >= WatchBackpressure.MANY_WATCHERS) {
-            inFlight.preferFewEntries();
-            if (log.preferFewEntries()) {
-                leaderBatching.reachedManyWatchers();
-            }
-        }
+        scheduler.synced(nanos);
     }
 
     /// Called on the apply thread when an entry was applied, with one result for each command.
@@ -248,16 +212,16 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         BitSet repeated;
         lock.lock();
         try {
-            entry = inFlight.get(envelope.sequence());
+            entry = pending.get(envelope.sequence());
             if (entry == null) {
                 return;
             }
             entry.applyingNanos = applyingNanos;
             entry.appliedNanos = ticker.nanos();
             lastAppliedNanos = entry.appliedNanos;
-            queue.applied(entry);
-            var _ = inFlight.remove(entry.sequence);
-            repeated = queue.repeatRefused(entry.proposals, results);
+            entry.proposals.forEach(scheduler::applied);
+            var _ = pending.remove(entry.sequence);
+            repeated = pending.repeatRefused(entry.proposals, results);
         } finally {
             lock.unlock();
         }
@@ -284,11 +248,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     public int pending() {
         lock.lock();
         try {
-            int pending = queue.size() + queue.heldCount();
-            for (InFlightEntry entry : inFlight.entries()) {
-                pending += entry.proposals.size();
-            }
-            return pending;
+            return pending.size();
         } finally {
             lock.unlock();
         }
@@ -301,24 +261,22 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
 
     @Override
     public void close() {
-        List<Proposal> pending;
+        List<Proposal> unanswered;
         lock.lock();
         try {
             closed = true;
-            pending = queue.removeAll();
-            inFlight.entries().forEach(entry -> pending.addAll(entry.proposals));
-            inFlight.clear();
+            unanswered = pending.removeAll();
         } finally {
             lock.unlock();
         }
-        pending.forEach(proposal -> fail(proposal, StoreError.STOPPED));
+        unanswered.forEach(proposal -> fail(proposal, StoreError.STOPPED));
     }
 
     /// Called at the end of a [ProposalGroup].
     void sendGroup() {
         lock.lock();
         try {
-            inFlight.clientBatched();
+            scheduler.clientBatched();
         } finally {
             lock.unlock();
         }
@@ -337,7 +295,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private @Nullable InFlightEntry nextEntry() {
         lock.lock();
         try {
-            return closed ? null : inFlight.beginNext(ticker);
+            return closed ? null : pending.beginNext(ticker);
         } finally {
             lock.unlock();
         }
@@ -369,9 +327,9 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         try {
             entry.uncertain = !committed;
             if (committed) {
-                inFlight.releaseSlot(entry);
+                pending.releaseSlot(entry);
             } else {
-                inFlight.release(entry);
+                pending.release(entry);
             }
         } finally {
             lock.unlock();
@@ -388,7 +346,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         } finally {
             lock.unlock();
         }
-        alarm.after(RESUBMIT_DELAY, () -> resubmit(entry));
+        timer.after(RESUBMIT_DELAY, () -> resubmit(entry));
     }
 
     private void resubmit(InFlightEntry old) {
@@ -396,17 +354,17 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         InFlightEntry next = null;
         lock.lock();
         try {
-            if (!inFlight.withdraw(old)) {
+            if (!pending.withdraw(old)) {
                 return;
             }
             List<Proposal> alive = new ArrayList<>();
             long now = ticker.nanos();
-            queue.withoutAbandoned(old.proposals)
+            pending.withoutAbandoned(old.proposals)
                     .forEach(
                             proposal -> (isExpired(proposal, now) ? expired : alive).add(proposal));
-            expired.forEach(queue::release);
+            expired.forEach(scheduler::release);
             if (!alive.isEmpty()) {
-                next = inFlight.begin(alive, old.leftNanos);
+                next = pending.begin(alive, old.leftNanos);
             }
         } finally {
             lock.unlock();
@@ -425,8 +383,11 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
         long now = ticker.nanos();
         lock.lock();
         try {
-            queue.tick();
-            queue.takeAbandoned()
+            if (now - forgottenNanos >= IDLE_FLOW.toNanos()) {
+                forgottenNanos = now;
+                scheduler.forgetIdleFlows();
+            }
+            pending.takeAbandoned()
                     .forEach(each -> failures.add(() -> fail(each, StoreError.TIMEOUT)));
             // A command that left with no time to spare would end with an unknown outcome.
             long longestHoldNanos = limits.timeout().toNanos() / 8 * 7;
@@ -435,17 +396,13 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
                             ? StoreError.TOO_MANY_REQUESTS
                             : StoreError.NO_LEADER;
             for (Proposal late :
-                    queue.removeHeld(held -> now - held.createdNanos() >= longestHoldNanos)) {
+                    scheduler.removeHeld(held -> now - held.createdNanos >= longestHoldNanos)) {
                 failures.add(() -> fail(late, refusal));
             }
-            Proposal head = queue.peek();
-            while (head != null && isExpired(head, now)) {
-                Proposal late = queue.remove();
-                queue.release(late);
+            for (Proposal late : scheduler.removeReady(ready -> isExpired(ready, now))) {
                 failures.add(() -> fail(late, StoreError.NO_LEADER));
-                head = queue.peek();
             }
-            inFlight.entries().removeIf(entry -> entry.submitted && expire(entry, now, failures));
+            pending.entries().removeIf(entry -> entry.submitted && expire(entry, now, failures));
         } finally {
             lock.unlock();
         }
@@ -460,18 +417,18 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
             if (!isExpired(proposal, now)) {
                 allExpired = false;
             } else if (!proposal.isDone()) {
-                StoreError cause = leaders.causeOfTimeout(proposal.createdNanos(), entry.uncertain);
+                StoreError cause = leaders.causeOfTimeout(proposal.createdNanos, entry.uncertain);
                 failures.add(() -> fail(proposal, cause));
             }
         }
         if (allExpired) {
-            inFlight.release(entry);
+            pending.release(entry);
         }
         return allExpired;
     }
 
     private boolean isExpired(Proposal proposal, long now) {
-        return now - proposal.createdNanos() >= limits.timeout().toNanos();
+        return now - proposal.createdNanos >= limits.timeout().toNanos();
     }
 
     private void fail(Proposal proposal, StoreError error) {

@@ -5,12 +5,10 @@ import java.time.Duration;
 
 /// Limits of [GroupCommit].
 ///
-/// @param largeBatchBytes commands that are worth an entry of their own, see [EntryPacing]
 /// @param maxQueuedCommands commands that may wait for an entry; more are refused with
 ///   TOO_MANY_REQUESTS, as for `maxQueuedBytes`
 /// @param timeout time after which a command without a result fails
 public record GroupCommitLimits(
-        int largeBatchBytes,
         int maxBatchCommands,
         int maxBatchBytes,
         int maxQueuedCommands,
@@ -20,7 +18,6 @@ public record GroupCommitLimits(
     /// With etcd's request timeout: 5 s plus two election timeouts.
     public static GroupCommitLimits standard(int maxRequestBytes, Duration electionTimeout) {
         return new GroupCommitLimits(
-                28 << 10,
                 1024,
                 1 << 20,
                 50_000,

@@ -7,12 +7,12 @@ import io.leme.store.command.Envelope;
 import io.leme.store.telemetry.CallStages;
 import java.util.List;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// A log entry whose commands have no results yet. Guarded by the lock of [GroupCommit].
 final class InFlightEntry {
     final long sequence;
     final List<Proposal> proposals;
-    final long bytes;
 
     /// When its commands left for the first time.
     final long leftNanos;
@@ -20,8 +20,8 @@ final class InFlightEntry {
     long applyingNanos = CallStages.NEVER;
     long appliedNanos = CallStages.NEVER;
 
-    /// Whether it counts as in flight for [EntryPacing].
-    boolean holdsSlot;
+    /// Is set while the [WriteScheduler] counts it as in flight.
+    WriteScheduler.@Nullable Batch<Proposal> slot;
 
     /// False while it waits to be sent again.
     boolean submitted = true;
@@ -32,15 +32,11 @@ final class InFlightEntry {
     /// Used by the apply thread alone.
     private long executedNanos;
 
-    InFlightEntry(long sequence, List<Proposal> proposals, long leftNanos) {
+    InFlightEntry(long sequence, WriteScheduler.Batch<Proposal> batch) {
         this.sequence = sequence;
-        this.proposals = proposals;
-        long total = 0;
-        for (Proposal proposal : proposals) {
-            total += proposal.bytes();
-        }
-        this.bytes = total;
-        this.leftNanos = leftNanos;
+        this.proposals = batch.writes();
+        this.leftNanos = batch.leftNanos();
+        this.slot = batch;
     }
 
     /// Starts to time the commands. Apply calls the returned consumer with the index of each

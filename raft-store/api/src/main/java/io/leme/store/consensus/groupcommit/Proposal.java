@@ -6,33 +6,21 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.error.StoreErrorException;
-import io.leme.store.fairness.Flow;
 import io.leme.store.fairness.Requester;
 import io.leme.store.telemetry.CallStages;
 import io.leme.store.telemetry.StageRecorder;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Lock;
 import org.jspecify.annotations.Nullable;
 
 /// A command on its way through [GroupCommit], and the future of its caller.
-final class Proposal extends CompletableFuture<Result> implements StageRecorder {
+final class Proposal extends Write<Result> implements StageRecorder {
     private final Command command;
     private final Author author;
-    private final Requester requester;
-    private final WriteLane lane;
-    private final int bytes;
     private final Executor executor;
-    private final long createdNanos;
     private final Lock lock;
     private @Nullable InFlightEntry entry;
-
-    /// Is set from admission to release, under the lock.
-    LaneAdmission.@Nullable Charge charge;
-
-    /// Used by the apply thread alone.
-    long applyNanos;
 
     /// @param bytes encoded size of the command and its author
     /// @param executor completes the future
@@ -45,13 +33,15 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
             Executor executor,
             long createdNanos,
             Lock lock) {
+        super(
+                bytes,
+                1,
+                requester,
+                WriteLane.of(command, bytes - author.encoded().length()),
+                createdNanos);
         this.command = command;
         this.author = author;
-        this.requester = requester;
-        this.lane = WriteLane.of(command, bytes - author.encoded().length());
-        this.bytes = bytes;
         this.executor = executor;
-        this.createdNanos = createdNanos;
         this.lock = lock;
     }
 
@@ -63,23 +53,6 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
         return author;
     }
 
-    Requester requester() {
-        return requester;
-    }
-
-    Flow flow() {
-        return requester.flow();
-    }
-
-    WriteLane lane() {
-        return lane;
-    }
-
-    /// A client's large command has an envelope of its own, so that no small one waits for it.
-    boolean leavesAlone() {
-        return lane == WriteLane.LARGE && !requester.equals(Requester.MEMBER);
-    }
-
     /// Whether this is a change of keys whose call has ended. Other commands may outlive their
     /// call, as the alarm does that a refused write raises.
     boolean isAbandoned() {
@@ -87,16 +60,8 @@ final class Proposal extends CompletableFuture<Result> implements StageRecorder 
         return own instanceof TxnOperation && requester.isCancelled();
     }
 
-    int bytes() {
-        return bytes;
-    }
-
     Executor executor() {
         return executor;
-    }
-
-    long createdNanos() {
-        return createdNanos;
     }
 
     /// Completes with the result, or fails with the error of a rejected command.

@@ -1,5 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
+import io.leme.store.base.DelayedExecutor;
 import java.time.Duration;
 
 /// Runs a retry at a given time, and sets no alarm while one is pending that comes no later.
@@ -9,12 +10,12 @@ import java.time.Duration;
 final class RetryAlarm {
     private static final long NEVER = Long.MIN_VALUE;
 
-    private final BatchDelay.Alarm alarm;
+    private final DelayedExecutor timer;
     private final Runnable retry;
     private volatile long pendingNanos = NEVER;
 
-    RetryAlarm(BatchDelay.Alarm alarm, Runnable retry) {
-        this.alarm = alarm;
+    RetryAlarm(DelayedExecutor timer, Runnable retry) {
+        this.timer = timer;
         this.retry = retry;
     }
 
@@ -23,7 +24,7 @@ final class RetryAlarm {
         long pending = pendingNanos;
         if (pending == NEVER || pending - dueNanos > 0) {
             pendingNanos = dueNanos;
-            alarm.after(Duration.ofNanos(dueNanos - nowNanos), this::ring);
+            timer.after(Duration.ofNanos(dueNanos - nowNanos), this::ring);
         }
     }
 

@@ -3,7 +3,6 @@ package io.leme.store.consensus.groupcommit;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.TxnOperation;
-import io.leme.store.command.codec.EnvelopeCodec;
 
 /// The kinds of commands that are admitted separately, so that a client's cheap commands do not
 /// wait for its expensive ones.
@@ -16,19 +15,12 @@ enum WriteLane {
     /// Commands on ranges or many keys, whose size says nothing about their cost.
     MANY_KEYS;
 
-    private static final int SMALL_BYTES = 8 << 10;
-    private static final int MEDIUM_BYTES = 128 << 10;
-
-    static WriteLane of(Command command) {
-        return of(command, EnvelopeCodec.encodedSize(command));
-    }
-
     static WriteLane of(Command command, int bytes) {
         return switch (command) {
             case CallerCommand caller -> of(caller.command(), bytes);
             case TxnOperation operation when !operation.hasFewKeys() -> MANY_KEYS;
-            case TxnOperation _ when bytes <= SMALL_BYTES -> SMALL;
-            case TxnOperation _ -> bytes <= MEDIUM_BYTES ? MEDIUM : LARGE;
+            case TxnOperation _ when bytes <= WriteScheduler.SMALL_BYTES -> SMALL;
+            case TxnOperation _ -> bytes < WriteScheduler.LARGE_BYTES ? MEDIUM : LARGE;
             default -> CONTROL;
         };
     }

@@ -8,10 +8,9 @@
 /// - An entry that may be in the log is never submitted again.
 /// - One lock guards the queue and the entries in flight. It is not held while an entry is encoded
 ///   or submitted, or a caller completed.
-/// - [EntryPacing] decides when an entry leaves, and [WatchBackpressure] holds small ones back for
-///   very many slow watchers. A single caller is never delayed.
+/// - [WriteScheduler] decides when commands leave. A single caller is never delayed.
 ///
-/// The leader batches the envelopes of all members once more (`ratis.append`).
+/// The leader batches the envelopes of all members once more ([LeaderGroupCommit]).
 @NullMarked
 package io.leme.store.consensus.groupcommit;
 

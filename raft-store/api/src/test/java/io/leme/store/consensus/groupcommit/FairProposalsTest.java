@@ -20,8 +20,8 @@ import io.leme.store.fairness.Requester;
 import io.leme.store.fairness.TestCall;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -38,7 +38,7 @@ class FairProposalsTest {
     private final ScriptedLog log = new ScriptedLog();
     private final ManualTicker ticker = new ManualTicker();
     private final ManualTimers timers = new ManualTimers();
-    private GroupCommit proposals = withLargeBatchesFrom(1);
+    private final GroupCommit proposals = newGroupCommit();
     private final TestCall heavy = new TestCall("host", 1);
     private final TestCall quiet = new TestCall("host", 2);
     private int applied;
@@ -62,20 +62,6 @@ class FairProposalsTest {
     }
 
     @Test
-    void smallCommandsDoNotWaitForEachOtherBesideLargeOnesOfAnotherMember() {
-        proposals = withLargeBatchesFrom(64 << 10);
-        flood(SMALL, 3);
-        assertThat(log.size()).isEqualTo(1);
-
-        var _ =
-                proposals.executing(
-                        new Envelope(2, 1, Envelope.NO_TIME, List.of(LARGE), List.of(Author.NONE)));
-        flood(SMALL, 1);
-
-        assertThat(log.size()).isEqualTo(2);
-    }
-
-    @Test
     void withoutALeaderOnlyTheBudgetIsSentAgain() {
         flood(LARGE, 20);
 
@@ -90,7 +76,7 @@ class FairProposalsTest {
     void aQuietClientWaitsOnlyForTheBudgetOfAFlood() {
         flood(MEDIUM, 300);
 
-        assertThat(commandsUntil(propose(MEDIUM, quiet))).isLessThan(30);
+        assertThat(commandsUntil(propose(MEDIUM, quiet))).isLessThan(12);
         assertThat(quiet.wasHeldBack()).isFalse();
     }
 
@@ -102,20 +88,11 @@ class FairProposalsTest {
     }
 
     @Test
-    void theBudgetShrinksWhileAQuietClientWrites() {
-        var _ = commandsUntil(propose(MEDIUM, quiet));
-        pass(Duration.ofMillis(500));
-        flood(MEDIUM, 300);
-
-        assertThat(commandsUntil(propose(MEDIUM, quiet))).isLessThan(10);
-    }
-
-    @Test
     void theBudgetGrowsWhenTheDiskBecomesSlow() {
         IntStream.range(0, 100).forEach(_ -> proposals.synced(50_000_000));
         flood(LARGE, 10);
 
-        assertThat(commandsUntil(propose(SMALL, quiet))).isEqualTo(11);
+        assertThat(commandsUntil(propose(SMALL, quiet))).isEqualTo(7);
     }
 
     @Test
@@ -133,24 +110,6 @@ class FairProposalsTest {
         IntStream.range(0, 3).forEach(_ -> applyNext(0));
 
         assertThat(proposals.pending()).isZero();
-    }
-
-    @Test
-    void slowCommandsPauseOnlyWhileAnotherMemberHasSmallOnes() {
-        flood(PREFIX, 20);
-        applyNext(30);
-        applyNext(30);
-        assertThat(log.size()).isEqualTo(applied + 1);
-
-        var _ =
-                proposals.executing(
-                        new Envelope(2, 1, Envelope.NO_TIME, List.of(SMALL), List.of(Author.NONE)));
-        applyNext(30);
-        assertThat(log.size()).isEqualTo(applied);
-
-        pass(WriteBudget.CONTENTION);
-        applyNext(30);
-        assertThat(log.size()).isEqualTo(applied + 1);
     }
 
     @Test
@@ -210,19 +169,18 @@ class FairProposalsTest {
         commandsUntil(propose(new GrantLease(1, 5), ended));
     }
 
-    private GroupCommit withLargeBatchesFrom(int bytes) {
+    private GroupCommit newGroupCommit() {
         return new GroupCommit(
                 1,
                 100,
                 log,
                 new GroupCommitLimits(
-                        bytes, 1024, 1 << 20, 1000, 32 << 20, 1 << 20, Duration.ofSeconds(7)),
+                        1024, 1 << 20, 1000, 32 << 20, 1 << 20, Duration.ofSeconds(7)),
                 new LeaderHistory(ticker, Duration.ofSeconds(1)),
                 new GroupCommitEnvironment(
                         ticker,
                         () -> Envelope.NO_TIME,
-                        () -> 0,
-                        OptionalLong::empty,
+                        EnumSet.allOf(SchedulingRule.class),
                         new CompletionExecutors(Runnable::run),
                         timers));
     }

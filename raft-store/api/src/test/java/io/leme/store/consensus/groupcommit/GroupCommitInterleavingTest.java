@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -90,8 +91,7 @@ final class GroupCommitInterleavingTest {
     }
 
     private static Interleavings<Member> on(Supplier<Member> members) {
-        return Interleavings.of(members)
-                .ignoring(EnvelopeCodec.class, Bytes.class, Ledger.class, WatchBackpressure.class);
+        return Interleavings.of(members).ignoring(EnvelopeCodec.class, Bytes.class, Ledger.class);
     }
 
     /// Group commit over a log whose entries end and are applied when a test says so.
@@ -104,13 +104,13 @@ final class GroupCommitInterleavingTest {
                         1,
                         1,
                         this,
-                        new GroupCommitLimits(1024, 10, 1024, 10, 1024, 1024, TIMEOUT),
+                        new GroupCommitLimits(10, 1024, 10, 1024, 1024, TIMEOUT),
                         new LeaderHistory(ticker, TIMEOUT),
                         new GroupCommitEnvironment(
                                 ticker,
                                 () -> Envelope.NO_TIME,
-                                () -> 0,
-                                OptionalLong::empty,
+                                // Without FORWARD_AT_ONCE, so that two commands are enough to wait.
+                                EnumSet.complementOf(EnumSet.of(SchedulingRule.FORWARD_AT_ONCE)),
                                 new CompletionExecutors(Runnable::run),
                                 timers));
 
@@ -184,7 +184,7 @@ final class GroupCommitInterleavingTest {
         }
     }
 
-    /// The owner of an alarm, which ends each delay of group commit and of the read index.
+    /// The owner of an alarm, which ends each wait of the scheduler.
     private static final class Delayed {
         final ManualTimers timers = new ManualTimers();
         final RetryAlarm alarm =

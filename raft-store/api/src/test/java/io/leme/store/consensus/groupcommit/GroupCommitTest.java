@@ -17,42 +17,43 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.telemetry.CallStages;
 import io.leme.store.telemetry.StageRecorder;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
     private static final long SELF = 7;
+    private static final int MANY = 2 * WriteScheduler.MANY_COMMANDS;
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     private final ScriptedLog log = new ScriptedLog();
     private final ManualTicker ticker = new ManualTicker();
     private final LeaderHistory leaders = new LeaderHistory(ticker, Duration.ofSeconds(1));
     private final ManualTimers timers = new ManualTimers();
-    private final GroupCommit proposals = proposals(1);
+
+    /// Has at most one entry in flight, so that a few commands show what many would.
+    private GroupCommit proposals = proposals(EnumSet.of(SchedulingRule.JOIN), 3, 10);
+
     private long timeMillis = Envelope.NO_TIME;
 
-    private GroupCommit proposals(int largeCommands) {
+    private GroupCommit proposals(
+            Set<SchedulingRule> rules, int batchCommands, int queuedCommands) {
         return new GroupCommit(
                 SELF,
                 100,
                 log,
                 new GroupCommitLimits(
-                        largeCommands * EnvelopeCodec.encodedSize(put("a")),
-                        3,
-                        1 << 20,
-                        10,
-                        4 << 20,
-                        1 << 20,
-                        TIMEOUT),
+                        batchCommands, 1 << 20, queuedCommands, 4 << 20, 1 << 20, TIMEOUT),
                 leaders,
                 new GroupCommitEnvironment(
                         ticker,
                         () -> timeMillis,
-                        () -> 0,
-                        OptionalLong::empty,
+                        rules,
                         new CompletionExecutors(Runnable::run),
                         timers));
     }
@@ -76,50 +77,64 @@ class GroupCommitTest {
     }
 
     @Test
-    void aFewWritesToManyWatchersAreForwardedSingly() {
-        GroupCommit batching = proposals(100);
-        batching.delivering(WatchBackpressure.MANY_WATCHERS);
+    void aMemberForwardsEachCommandAtOnceUntilItHasManyCallers() {
+        useAllRules();
 
-        proposeAll(batching, "1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
+        proposeTimes(2 * WriteScheduler.MANY_COMMANDS);
 
-        assertThat(log.entries).hasSize(8).allMatch(entry -> entry.commands().size() == 1);
+        assertThat(log.entries)
+                .hasSize(WriteScheduler.MANY_COMMANDS - 1)
+                .allMatch(entry -> entry.commands().size() == 1);
     }
 
     @Test
-    void aMemberBatchesLargerWritesToManyWatchersItself() {
-        GroupCommit batching = proposals(10_000);
-        batching.delivering(WatchBackpressure.MANY_WATCHERS);
-        String key = "k".repeat((int) BatchDelay.SMALL_ENVELOPE_BYTES);
-
-        proposeAll(batching, key, key, key);
-
+    void aBatchWaitsForManyCallersThatWereJustAnswered() {
+        answerManyCallers();
+        proposeTimes(MANY / 2);
         assertThat(log.size()).isEqualTo(1);
+
+        proposeTimes(MANY / 2);
+        assertThat(log.entry(1).commands()).hasSizeGreaterThan(MANY * 3 / 4);
     }
 
     @Test
-    void aMemberBatchesAgainWhenTheWatchersAreGone() {
-        GroupCommit batching = proposals(100);
-        batching.delivering(WatchBackpressure.MANY_WATCHERS);
-        ticker.advance(LeaderBatching.MEMORY);
-
-        proposeAll(batching, "1", "2", "3");
-
+    void aBatchWaitsForCallersOnlyBriefly() {
+        answerManyCallers();
+        proposeTimes(1);
         assertThat(log.size()).isEqualTo(1);
+
+        ticker.advance(Duration.ofMillis(4));
+        timers.runAll();
+        assertThat(log.size()).isEqualTo(2);
     }
 
     @Test
-    void aSingleMemberBatchesWritesToManyWatchersItself() {
-        log.joinsEntries = false;
-        GroupCommit batching = proposals(100);
-        batching.delivering(WatchBackpressure.MANY_WATCHERS);
+    void aGroupDoesNotWaitForCallersThatWereJustAnswered() {
+        answerManyCallers();
 
-        proposeAll(batching, "1", "2", "3");
+        var _ = ProposalGroup.of(() -> proposals.propose(put("b")));
 
-        assertThat(log.size()).isEqualTo(1);
+        assertThat(log.entry(1).commands()).containsExactly(put("b"));
+    }
+
+    private void useAllRules() {
+        proposals = proposals(EnumSet.allOf(SchedulingRule.class), 1000, 1000);
+    }
+
+    private void answerManyCallers() {
+        useAllRules();
+        var _ = ProposalGroup.of(() -> proposeTimes(MANY));
+        ticker.advance(Duration.ofMillis(1));
+        log.end(new Outcome.Committed());
+    }
+
+    private List<CompletableFuture<Result>> proposeTimes(int times) {
+        return IntStream.range(0, times).mapToObj(_ -> proposals.propose(put("a"))).toList();
     }
 
     @Test
     void timeAndAuthorAreWrittenOnlyWhenTheStateHasStamps() {
+        useAllRules();
         Author author = Author.ofStoreUser("root");
 
         var _ = proposals.propose(put("a"), author);
@@ -151,43 +166,25 @@ class GroupCommitTest {
     void commandsThatMeetABusyLogTravelTogether() {
         proposeAll("a", "b", "c", "d", "e", "f", "g");
 
-        assertThat(log.size()).as("two entries under way, the rest waits").isEqualTo(2);
+        assertThat(log.size()).as("one entry under way, the rest waits").isEqualTo(1);
         log.end(new Outcome.Committed());
 
-        assertThat(log.entry(2).commands())
+        assertThat(log.entry(1).commands())
                 .as("as many as an entry takes")
-                .containsExactly(put("c"), put("d"), put("e"));
-    }
-
-    @Test
-    void behindAnEntryOnlyManyCommandsLeaveAndHalfOfAllAtLeast() {
-        GroupCommit patient = proposals(2);
-        proposeAll(patient, "a", "b");
-        assertThat(log.size()).as("b is not many").isEqualTo(1);
-
-        proposeAll(patient, "c", "d", "e", "f");
-        assertThat(log.entry(1).commands()).containsExactly(put("b"), put("c"));
-        assertThat(log.size()).as("two are under way").isEqualTo(2);
-
-        log.end(new Outcome.Committed());
-        assertThat(log.entry(2).commands()).containsExactly(put("d"), put("e"), put("f"));
-        log.end(new Outcome.Committed());
-        proposeAll(patient, "g");
-        assertThat(log.size()).as("three travel, one waits").isEqualTo(3);
+                .containsExactly(put("b"), put("c"), put("d"));
     }
 
     @Test
     void nobodyWaitsForALeaderThatVanished() {
-        GroupCommit patient = proposals(2);
-        proposeAll(patient, "a", "b");
+        proposeAll("a", "b");
         assertThat(log.size()).as("b waits for a").isEqualTo(1);
 
-        patient.leaderChanged(OptionalLong.empty());
+        proposals.leaderChanged(OptionalLong.empty());
         assertThat(log.size()).as("and there is nobody to take it").isEqualTo(1);
-        patient.leaderChanged(OptionalLong.of(3));
+        proposals.leaderChanged(OptionalLong.of(3));
         assertThat(log.entry(1).commands()).containsExactly(put("b"));
 
-        proposeAll(patient, "c");
+        proposeAll("c");
         log.end(new Outcome.NotAppended("the old leader came back"));
         timers.runAll();
         assertThat(log.entry(2).commands()).as("a, once more").containsExactly(put("a"));
@@ -198,51 +195,13 @@ class GroupCommitTest {
     }
 
     @Test
-    void fewCommandsWaitForThoseWhoWereJustAnswered() {
-        GroupCommit patient = proposals(3);
-        var _ = patient.propose(put("a"));
-        var _ = patient.propose(put("b"));
-        ticker.advance(Duration.ofMillis(1));
-        log.end(new Outcome.Committed());
-        assertThat(log.size()).as("whoever brought a is about to come back").isEqualTo(1);
-
-        var _ = patient.propose(put("c"));
-        assertThat(log.entry(1).commands()).containsExactly(put("b"), put("c"));
-    }
-
-    @Test
-    void aGroupDoesNotWaitForThoseWhoWereJustAnswered() {
-        GroupCommit patient = proposals(3);
-        var _ = patient.propose(put("a"));
-        var _ = ProposalGroup.of(() -> patient.propose(put("b")));
-        ticker.advance(Duration.ofMillis(1));
-        log.end(new Outcome.Committed());
-
-        assertThat(log.entry(1).commands()).containsExactly(put("b"));
-    }
-
-    @Test
-    void fewCommandsDoNotWaitForLong() {
-        GroupCommit patient = proposals(3);
-        var _ = patient.propose(put("a"));
-        var _ = patient.propose(put("b"));
-        ticker.advance(Duration.ofMillis(1));
-        log.end(new Outcome.Committed());
-
-        ticker.advance(Duration.ofMillis(2));
-        timers.runAll();
-        assertThat(log.entry(1).commands()).containsExactly(put("b"));
-    }
-
-    @Test
     void everyCommandGetsItsOwnResult() {
         CompletableFuture<Result> first = proposals.propose(put("a"));
-        var _ = proposals.propose(put("b"));
         CompletableFuture<Result> third = proposals.propose(put("c"));
         CompletableFuture<Result> fourth = proposals.propose(put("d"));
         answer(0, new Result.PutDone(2, Optional.empty()));
         answer(
-                2,
+                1,
                 new Result.Rejected(StoreError.LEASE_NOT_FOUND),
                 new Result.PutDone(3, Optional.empty()));
 
@@ -316,6 +275,7 @@ class GroupCommitTest {
 
     @Test
     void whatANewLeaderHasNotTakenOverFailsAsSoonAsThatIsKnown() {
+        useAllRules();
         CompletableFuture<Result> kept = proposals.propose(put("a"));
         CompletableFuture<Result> lost = proposals.propose(put("b"));
         log.end(new Outcome.Unknown("connection reset"));
@@ -334,11 +294,11 @@ class GroupCommitTest {
 
     @Test
     void anEntryOfUnknownFateGivesItsPlaceToTheNext() {
-        proposeAll("a", "b", "c");
+        proposeAll("a", "b");
 
         log.end(new Outcome.Unknown("connection reset"));
 
-        assertThat(log.size()).isEqualTo(3);
+        assertThat(log.size()).isEqualTo(2);
     }
 
     @Test
@@ -354,17 +314,17 @@ class GroupCommitTest {
     void aCommandKnowsWhereItsTimeWent() {
         long began = ticker.nanos();
         ticker.advance(Duration.ofMillis(1));
-        proposeAll("a", "b");
-        CompletableFuture<Result> third = proposals.propose(put("c"));
+        proposeAll("a");
+        CompletableFuture<Result> second = proposals.propose(put("c"));
         ticker.advance(Duration.ofMillis(2));
         log.end(new Outcome.Committed());
         ticker.advance(Duration.ofMillis(3));
         proposals.applying();
         ticker.advance(Duration.ofMillis(4));
-        answer(2, new Result.PutDone(2, Optional.empty()));
+        answer(1, new Result.PutDone(2, Optional.empty()));
         ticker.advance(Duration.ofMillis(5));
 
-        assertThat(stages(third, began))
+        assertThat(stages(second, began))
                 .containsExactly(
                         "checked 1.0 ms",
                         "queued 2.0 ms",
@@ -414,7 +374,7 @@ class GroupCommitTest {
 
     @Test
     void aFullQueueRefuses() {
-        proposeAll("a", "b", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
+        proposeAll("a", "1", "2", "3", "4", "5", "6", "7", "8", "9", "10");
 
         assertFailed(proposals.propose(put("11")), StoreError.TOO_MANY_REQUESTS);
     }
@@ -430,12 +390,9 @@ class GroupCommitTest {
     }
 
     private void proposeAll(String... keys) {
-        proposeAll(proposals, keys);
-    }
 
-    private static void proposeAll(GroupCommit to, String... keys) {
         for (String key : keys) {
-            var _ = to.propose(put(key));
+            var _ = proposals.propose(put(key));
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 final class ScriptedLog implements EntryLog {
     final List<Envelope> entries = new ArrayList<>();
     final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
-    boolean joinsEntries = true;
+
     private final Queue<CompletableFuture<Outcome>> open = new ArrayDeque<>();
 
     @Override
@@ -23,11 +23,6 @@ final class ScriptedLog implements EntryLog {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         open.add(outcome);
         return outcome;
-    }
-
-    @Override
-    public boolean preferFewEntries() {
-        return joinsEntries;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.leme.store.base.Ticker;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.ReadIndex;
+import io.leme.store.consensus.groupcommit.LeaderGroupCommit;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.leadership.RatisLeadership;
@@ -42,7 +43,7 @@ public final class RatisLog implements EntryLog {
     private static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(7);
 
     private final RatisLeadership leadership;
-    private final EnvelopeLanes local;
+    private final LeaderGroupCommit local;
     private final PeerChannels channels;
     private final LargeEntryCheck large;
     private final ScheduledExecutorService retries;
@@ -52,7 +53,7 @@ public final class RatisLog implements EntryLog {
 
     /// The parts that bring an entry to the leader's log.
     public record Transport(
-            EnvelopeLanes local,
+            LeaderGroupCommit local,
             PeerChannels channels,
             LargeEntryCheck large,
             NetworkDelay network) {}
@@ -71,11 +72,6 @@ public final class RatisLog implements EntryLog {
         this.reads = reads;
         this.retries = retries;
         this.ticker = ticker;
-    }
-
-    @Override
-    public boolean preferFewEntries() {
-        return local.preferFewEntries();
     }
 
     @Override

@@ -1,11 +1,11 @@
 package io.leme.store.ratis.peer;
 
+import io.leme.store.base.DelayedExecutor;
 import io.leme.store.consensus.Leadership;
 import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.PeerEndpoint;
-import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.error.GrpcCode;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Address;
@@ -221,7 +221,7 @@ public final class PeerChannels implements AutoCloseable, Leadership.Listener {
                         loop.ticker(),
                         true),
                 loop.ticker(),
-                BatchDelay.Alarm.on(loop.timer()));
+                DelayedExecutor.on(loop.timer()));
     }
 
     /// Asks `member` for a checkpoint, whose frames go to `listener`.

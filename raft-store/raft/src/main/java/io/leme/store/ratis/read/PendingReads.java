@@ -25,20 +25,20 @@ final class PendingReads {
         this.timeout = timeout;
     }
 
-    /// Adds callers to the group of the next request.
-    Group join(int callers) {
+    /// Adds a caller to the group of the next request.
+    Group join() {
         Group joined = next;
         if (joined == null) {
             joined = new Group(ticker.nanos() + timeout.toNanos());
             next = joined;
         }
-        joined.callers += callers;
+
         return joined;
     }
 
-    /// The group of the next request; null while nobody waits for one.
-    @Nullable Group next() {
-        return next;
+    /// Whether somebody waits for the next request.
+    boolean hasNext() {
+        return next != null;
     }
 
     /// The request that begins now is for all groups that wait.
@@ -81,14 +81,9 @@ final class PendingReads {
     static final class Group {
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private final long untilNanos;
-        private int callers;
 
         private Group(long untilNanos) {
             this.untilNanos = untilNanos;
-        }
-
-        int callers() {
-            return callers;
         }
 
         long untilNanos() {

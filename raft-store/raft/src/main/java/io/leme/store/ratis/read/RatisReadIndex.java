@@ -18,7 +18,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The read index of linearizable reads, on any member (etcd: ReadIndex).
@@ -57,8 +56,7 @@ public final class RatisReadIndex implements ReadIndex {
             PeerChannels channels,
             ScheduledExecutorService timer,
             Executor completions,
-            Ticker ticker,
-            DoubleSupplier load) {
+            Ticker ticker) {
         this.leadership = leadership;
         this.confirmation = confirmation;
         this.observer = observer;
@@ -68,21 +66,16 @@ public final class RatisReadIndex implements ReadIndex {
         this.ticker = ticker;
         this.batcher =
                 new ReadIndexBatcher(
-                        new LeaderSource(), applied, TIMEOUT, timer, completions, ticker, load);
+                        new LeaderSource(), applied, TIMEOUT, timer, completions, ticker);
     }
 
     @Override
     public CompletableFuture<Void> await() {
-        return await(1);
-    }
-
-    @Override
-    public CompletableFuture<Void> await(int callers) {
         OptionalLong immediate = confirmation.confirmAsOnlyVoter();
         if (immediate.isPresent() && applied.index() >= immediate.getAsLong()) {
             return CompletableFuture.completedFuture(null);
         }
-        return batcher.await(callers);
+        return batcher.await();
     }
 
     @Override

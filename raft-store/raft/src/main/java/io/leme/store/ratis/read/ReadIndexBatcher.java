@@ -1,7 +1,6 @@
 package io.leme.store.ratis.read;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.groupcommit.BatchDelay;
 import io.leme.store.error.StoreError;
 import java.time.Duration;
 import java.util.List;
@@ -10,15 +9,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// Shares requests for the read index among callers, and completes them when this member has
 /// applied that index.
 ///
 /// One request is in flight, however many callers there are: the ones that come meanwhile share the
-/// next request ([PendingReads]). While no processor is idle a request also waits for the callers
-/// that have just been answered ([BatchDelay]).
+/// next request ([PendingReads]).
 ///
 /// A request that fails is repeated every [#RETRY], because a read index may be asked for any
 /// number of times. Callers whose time is up fail with TIMEOUT, as etcd's reads do.
@@ -32,11 +29,9 @@ final class ReadIndexBatcher {
     private final ScheduledExecutorService timer;
     private final Executor completions;
     private final Ticker ticker;
-    private final BatchDelay delay;
     private final PendingReads pending;
 
     private boolean requesting;
-    private long requestedNanos;
     private boolean closed;
 
     /// The leader, which may be this member.
@@ -55,39 +50,35 @@ final class ReadIndexBatcher {
             Duration timeout,
             ScheduledExecutorService timer,
             Executor completions,
-            Ticker ticker,
-            DoubleSupplier load) {
+            Ticker ticker) {
         this.source = source;
         this.applied = applied;
         this.timer = timer;
         this.completions = completions;
         this.ticker = ticker;
         this.pending = new PendingReads(ticker, timeout);
-        this.delay = BatchDelay.whenBusy(ticker, load, this::later, this::requestIfDue);
     }
 
-    /// As [io.leme.store.consensus.ReadIndex#await(int)].
-    CompletableFuture<Void> await(int callers) {
+    /// As [io.leme.store.consensus.ReadIndex#await].
+    CompletableFuture<Void> await() {
         PendingReads.Group joined;
         synchronized (this) {
             if (closed) {
                 return StoreError.STOPPED.failedFuture();
             }
-            joined = pending.join(callers);
+            joined = pending.join();
         }
         requestIfDue();
         return joined.result();
     }
 
-    /// Begins a request unless one is in flight, or more callers are about to come.
+    /// Begins a request unless one is in flight.
     private void requestIfDue() {
         synchronized (this) {
-            PendingReads.Group next = pending.next();
-            if (requesting || next == null || delay.shouldWait(next.callers())) {
+            if (requesting || !pending.hasNext()) {
                 return;
             }
             requesting = true;
-            requestedNanos = ticker.nanos();
         }
         request();
     }
@@ -122,21 +113,17 @@ final class ReadIndexBatcher {
 
     private void replied(@Nullable Long index, @Nullable Throwable failure) {
         if (failure != null || index == null) {
-            later(RETRY, this::request);
+            retryLater();
             return;
         }
         List<PendingReads.Group> confirmed;
-        PendingReads.@Nullable Group next;
+        boolean hasNext;
         synchronized (this) {
             confirmed = pending.removeRequested();
-            next = pending.next();
+            hasNext = pending.hasNext();
             requesting = false;
-            delay.batchCompleted(
-                    confirmed.stream().mapToLong(PendingReads.Group::callers).sum(),
-                    requestedNanos,
-                    next == null ? 0 : next.callers());
         }
-        if (next != null) {
+        if (hasNext) {
             if (source.answersAtOnce()) {
                 // On another thread: a request that needs no other member would recurse here.
                 completions.execute(this::requestIfDue);
@@ -165,9 +152,9 @@ final class ReadIndexBatcher {
                                 }));
     }
 
-    private void later(Duration pause, Runnable task) {
+    private void retryLater() {
         try {
-            var _ = timer.schedule(task, pause.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = timer.schedule(this::request, RETRY.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             close();
         }

@@ -1,8 +1,8 @@
 package io.leme.store.ratis.replication;
 
+import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.consensus.groupcommit.BatchDelay;
 
 /// Lets one follower know which entries are committed. With plain Ratis it learns that by the next
 /// heartbeat, whose reply makes it as expensive as an entry.
@@ -26,7 +26,7 @@ public final class CommitNotifier {
     private volatile long flushedIndex = LogPosition.NONE.index();
 
     public CommitNotifier(
-            NoticeSender commits, NoticeSender flushes, Ticker ticker, BatchDelay.Alarm alarm) {
+            NoticeSender commits, NoticeSender flushes, Ticker ticker, DelayedExecutor alarm) {
         this.commits = commits;
         this.flushes = flushes;
         delay = new NoticeDelay(ticker, alarm);

@@ -1,7 +1,7 @@
 package io.leme.store.ratis.replication;
 
+import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.groupcommit.BatchDelay;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ final class NoticeDelay {
     static final int PROMPT_NOTICES = 4;
 
     private final Ticker ticker;
-    private final BatchDelay.Alarm alarm;
+    private final DelayedExecutor alarm;
     private @Nullable Runnable held;
     private long heldIndex;
     private boolean idle;
@@ -29,7 +29,7 @@ final class NoticeDelay {
     private int inRun;
     private long lastNanos;
 
-    NoticeDelay(Ticker ticker, BatchDelay.Alarm alarm) {
+    NoticeDelay(Ticker ticker, DelayedExecutor alarm) {
         this.ticker = ticker;
         this.alarm = alarm;
     }

@@ -65,13 +65,12 @@ final class ReadIndexInterleavingTest {
                         Duration.ofHours(1),
                         timers,
                         Runnable::run,
-                        new ManualTicker(),
-                        () -> 0);
+                        new ManualTicker());
         private final List<Read> reads = new ArrayList<>();
 
         Follower writeAndRead() {
             long written = leader.commit();
-            reads.add(new Read(written, batcher.await(1).thenApply(_ -> applied.index())));
+            reads.add(new Read(written, batcher.await().thenApply(_ -> applied.index())));
             return this;
         }
 
