@@ -114,7 +114,7 @@ final class LossTest extends SharedEtcdTestBase {
         var entered = new CountDownLatch(2);
         LockHold hold = session.lock("l").acquire();
         for (CompletableFuture<Void> lost : List.of(session.lost(), hold.lost())) {
-            var unused =
+            var _ =
                     lost.thenRun(() -> {
                         entered.countDown();
                         release.join();
