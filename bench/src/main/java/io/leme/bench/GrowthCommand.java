@@ -13,9 +13,7 @@ import io.leme.testbed.http.ApiEndpoint;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -77,22 +75,18 @@ record GrowthCommand(CommandLine line) implements BenchCommand {
         List<String> options = new ArrayList<>(List.of("-Dleme.gateway.warmUp=false"));
         options.addAll(javaOptions());
         Path parent = tempDirectory();
-        Map<String, ServerSource> sources = new LinkedHashMap<>();
-        sources.put(LocalApiServer.NAME, new ServerSource.Up(parent, options));
-        line.path("--earlier")
-                .ifPresent(leme ->
-                        sources.put(
-                                "earlier leme", new ServerSource.Release(leme, parent, options)));
+        var up = new ServerSource.Up(parent, options);
+        var all = new ArrayList<>(List.of(ApiGrowth.contender(LocalApiServer.NAME, up, remarks)));
+        if (line.isGiven("--earlier")) {
+            var earlier =
+                    new ServerSource.Release(Path.of(line.text("--earlier")), parent, options);
+            all.add(ApiGrowth.contender("earlier leme", earlier, remarks));
+        }
         if (line.isGiven("--kubeconfig")) {
             var endpoint = ApiEndpoint.read(Path.of(line.text("--kubeconfig")));
-            sources.put(
-                    "other API server",
-                    new ServerSource.Shell(line.text("--start-with"), endpoint, parent));
+            var other = new ServerSource.Shell(line.text("--start-with"), endpoint, parent);
+            all.add(ApiGrowth.contender("other API server", other, remarks));
         }
-        return sources.entrySet().stream()
-                .map(each ->
-                        ApiGrowth.contender(
-                                each.getKey(), each.getValue(), System.err::println, remarks))
-                .toList();
+        return all;
     }
 }

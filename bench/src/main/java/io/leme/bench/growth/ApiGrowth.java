@@ -1,6 +1,6 @@
 package io.leme.bench.growth;
 
-import static io.leme.bench.growth.GrowthRow.Scaling.BYSTANDERS;
+import static io.leme.bench.growth.GrowthRow.bystanders;
 import static io.leme.bench.growth.TimedOperation.check;
 import static io.leme.bench.growth.TimedOperation.checkCount;
 import static io.leme.bench.growth.TimedOperation.time;
@@ -22,7 +22,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.StringJoiner;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -32,11 +31,9 @@ import java.util.function.LongConsumer;
 public final class ApiGrowth {
     public static final List<GrowthRow<ApiGrowth>> ROWS =
             List.of(
-                    new GrowthRow<>(
-                            "label-watches", BYSTANDERS, 500, "watches", ApiGrowth::labelWatches),
-                    new GrowthRow<>("namespace", BYSTANDERS, 30, "kinds", ApiGrowth::namespace),
-                    new GrowthRow<>(
-                            "definitions", BYSTANDERS, 100, "definitions", ApiGrowth::definitions));
+                    bystanders("label-watches", 500, "watches", ApiGrowth::labelWatches),
+                    bystanders("namespace", 30, "kinds", ApiGrowth::namespace),
+                    bystanders("definitions", 100, "definitions", ApiGrowth::definitions));
 
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final int DEFINITION_BYTES = 50_000;
@@ -46,30 +43,26 @@ public final class ApiGrowth {
 
     private final ApiServer server;
     private final Closer closer;
-    private final Consumer<String> progress;
     private final Consumer<String> remarks;
     private final ApiCaller caller;
     private int kinds;
 
-    private ApiGrowth(
-            ApiServer server, Closer closer, Consumer<String> progress, Consumer<String> remarks)
+    /// @param remarks receives results that are not times
+    private ApiGrowth(ApiServer server, Closer closer, Consumer<String> remarks)
             throws IOException, InterruptedException {
-        this.server = server;
+        this.server = closer.add(server);
         this.closer = closer;
-        this.progress = progress;
         this.remarks = remarks;
         this.caller = closer.add(server.endpoint().connect(HttpProtocol.HTTP_2, 1, 4));
     }
 
     /// @param source must start a new server each time
-    /// @param remarks receives results that are not times
     public static GrowthRun.Contender<ApiGrowth> contender(
-            String name, ServerSource source, Consumer<String> progress, Consumer<String> remarks) {
+            String name, ServerSource source, Consumer<String> remarks) {
         Consumer<String> named = text -> remarks.accept(name + ": " + text);
+        boolean single = source instanceof ServerSource.Shell;
         return new GrowthRun.Contender<>(
-                name,
-                source instanceof ServerSource.Shell,
-                closer -> new ApiGrowth(closer.add(source.open()), closer, progress, named));
+                name, single, closer -> new ApiGrowth(source.open(), closer, named));
     }
 
     private TimedOperation labelWatches(int size) throws IOException, InterruptedException {
@@ -153,20 +146,15 @@ public final class ApiGrowth {
     private void reportHeap(int definitions) {
         long bytes = server instanceof LocalApiServer leme ? leme.liveHeapBytes() : -1;
         if (bytes >= 0) {
-            remarks.accept(
-                    String.format(
-                            Locale.ROOT,
-                            "serves %,d definitions of %d KB with %,d MiB of live heap",
-                            definitions,
-                            DEFINITION_BYTES / 1000,
-                            bytes >> 20));
+            String text = "serves %,d definitions of %d KB with %,d MiB of live heap";
+            remarks.accept(text.formatted(definitions, DEFINITION_BYTES / 1000, bytes >> 20));
         }
     }
 
     /// Also lists each kind, because a server may build what it needs at the first request.
     private void defineKinds(int count, int bytes) throws IOException, InterruptedException {
         LongConsumer sent =
-                number -> progress.accept("  " + number + " of " + count + " definitions");
+                number -> System.err.println("  " + number + " of " + count + " definitions");
         FixedCountRun definitions = caller.load(i -> kind(i, bytes).define()).times(count);
         definitions.require("a definition", Runnable::run, sent);
         while (kinds < count) {

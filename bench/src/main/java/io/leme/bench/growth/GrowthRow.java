@@ -28,6 +28,10 @@ public record GrowthRow<C>(String name, Scaling scaling, int size, String unit, 
         TimedOperation at(C client, int size) throws IOException, InterruptedException;
     }
 
+    static <C> GrowthRow<C> bystanders(String name, int size, String unit, SetUp<C> setUp) {
+        return new GrowthRow<>(name, Scaling.BYSTANDERS, size, unit, setUp);
+    }
+
     public GrowthRow<C> scaledTo(int percent) {
         return new GrowthRow<>(name, scaling, Math.ceilDiv(size * percent, 100), unit, setUp);
     }

@@ -1,7 +1,7 @@
 package io.leme.bench.growth;
 
-import static io.leme.bench.growth.GrowthRow.Scaling.BYSTANDERS;
 import static io.leme.bench.growth.GrowthRow.Scaling.WORK;
+import static io.leme.bench.growth.GrowthRow.bystanders;
 import static io.leme.bench.growth.TimedOperation.check;
 import static io.leme.bench.growth.TimedOperation.checkCount;
 import static io.leme.bench.growth.TimedOperation.time;
@@ -43,29 +43,16 @@ import java.util.stream.IntStream;
 public final class StoreGrowth {
     public static final List<GrowthRow<StoreGrowth>> ROWS =
             List.of(
-                    new GrowthRow<>("put", BYSTANDERS, 20_000, "keys", StoreGrowth::put),
+                    bystanders("put", 20_000, "keys", StoreGrowth::put),
                     new GrowthRow<>("watch", WORK, 500, "watchers", StoreGrowth::watch),
-                    new GrowthRow<>(
-                            "other-watches",
-                            BYSTANDERS,
-                            2000,
-                            "watchers",
-                            StoreGrowth::otherWatches),
+                    bystanders("other-watches", 2000, "watchers", StoreGrowth::otherWatches),
                     new GrowthRow<>("catch-up", WORK, 1000, "watchers", StoreGrowth::catchUp),
-                    new GrowthRow<>("prev-kv", BYSTANDERS, 5000, "bytes", StoreGrowth::prevKv),
-                    new GrowthRow<>(
-                            "deleted-keys", BYSTANDERS, 10_000, "keys", StoreGrowth::deletedKeys),
-                    new GrowthRow<>(
-                            "descending", BYSTANDERS, 10_000, "keys", StoreGrowth::descending),
-                    new GrowthRow<>("old-count", BYSTANDERS, 10_000, "keys", StoreGrowth::oldCount),
-                    new GrowthRow<>(
-                            "range-after-write",
-                            BYSTANDERS,
-                            3000,
-                            "keys",
-                            StoreGrowth::rangeAfterWrite),
-                    new GrowthRow<>(
-                            "lease-listing", BYSTANDERS, 3000, "leases", StoreGrowth::leaseListing),
+                    bystanders("prev-kv", 5000, "bytes", StoreGrowth::prevKv),
+                    bystanders("deleted-keys", 10_000, "keys", StoreGrowth::deletedKeys),
+                    bystanders("descending", 10_000, "keys", StoreGrowth::descending),
+                    bystanders("old-count", 10_000, "keys", StoreGrowth::oldCount),
+                    bystanders("range-after-write", 3000, "keys", StoreGrowth::rangeAfterWrite),
+                    bystanders("lease-listing", 3000, "leases", StoreGrowth::leaseListing),
                     new GrowthRow<>("snapshot", WORK, 5000, "keys", StoreGrowth::snapshot),
                     new GrowthRow<>(
                             "delete-prefix", WORK, 1500, "keys", StoreGrowth::deletePrefix));

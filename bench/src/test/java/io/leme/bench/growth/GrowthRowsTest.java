@@ -29,7 +29,7 @@ class GrowthRowsTest {
     @Test
     void everyRowOfTheApiServerCanBeRepeated() throws Exception {
         var up = new ServerSource.Up(directory, ShortLivedJvm.options());
-        repeatEach(ApiGrowth.ROWS, ApiGrowth.contender("leme", up, _ -> {}, _ -> {}));
+        repeatEach(ApiGrowth.ROWS, ApiGrowth.contender("leme", up, _ -> {}));
     }
 
     private static <C> void repeatEach(List<GrowthRow<C>> rows, GrowthRun.Contender<C> contender)

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
@@ -117,20 +116,8 @@ public final class ApiCaller implements AutoCloseable {
     /// Sends a request, and returns however it ends. A timeout or an interrupt cancels it.
     public ApiResponse attempt(OutgoingRequest request, Duration timeout)
             throws InterruptedException {
-        return await(timeout, ended -> send(0, request, Integer.MAX_VALUE, ended));
-    }
-
-    /// Passes on the events of one response until it ends or the time is over, and then returns.
-    public ApiResponse watch(OutgoingRequest request, Duration longest, Consumer<ObjectHead> events)
-            throws InterruptedException {
-        return await(longest, ended -> watch(0, request, events, ended));
-    }
-
-    private static ApiResponse await(
-            Duration timeout, Function<Consumer<ApiResponse>, Runnable> start)
-            throws InterruptedException {
         var response = new CompletableFuture<ApiResponse>();
-        Runnable cancel = start.apply(response::complete);
+        Runnable cancel = send(0, request, Integer.MAX_VALUE, response::complete);
         try {
             return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException _) {
@@ -166,17 +153,7 @@ public final class ApiCaller implements AutoCloseable {
         return start(slot, request, new ResponseReader(keptBytes, ended));
     }
 
-    /// Like [#send], for a response that consists of events: protobuf if the request prefers that,
-    /// and otherwise lines of JSON. Only the body of a refusal is kept.
-    Runnable watch(
-            int slot,
-            OutgoingRequest request,
-            Consumer<ObjectHead> events,
-            Consumer<ApiResponse> ended) {
-        return start(slot, request, new WatchReader(request.prefersProtobuf(), events, ended));
-    }
-
-    private Runnable start(int slot, OutgoingRequest request, ResponseReader reader) {
+    Runnable start(int slot, OutgoingRequest request, ResponseReader reader) {
         if (isClosed()) {
             // Not at once: the callback may send the next request, which fails too.
             Thread.startVirtualThread(() -> reader.failed(new IOException("the caller is closed")));

@@ -89,7 +89,8 @@ public final class ApiWatch {
     private synchronized void open() {
         initialEvents = 0;
         String query = QUERY + (synced.isDone() ? "resourceVersion=" + version : start);
-        caller.watch(slot, list.withQuery(query), this::accept, this::resume);
+        var reader = new WatchReader(list.prefersProtobuf(), this::accept, this::resume);
+        caller.start(slot, list.withQuery(query), reader);
     }
 
     private synchronized void accept(ObjectHead event) {
