@@ -91,8 +91,12 @@ public final class ApiGrowth {
 
     private void patch(String path, WatchQueue watch) throws IOException, InterruptedException {
         String value = UUID.randomUUID().toString();
-        String patch = "{\"metadata\":{\"labels\":{\"app\":\"own\"}},\"data\":{\"a\":\"%s\"}}";
-        caller.call(OutgoingRequest.mergePatch(path, patch.formatted(value)), 200);
+        caller.call(
+                OutgoingRequest.mergePatch(
+                        path,
+                        "{\"metadata\":{\"labels\":{\"app\":\"own\"}},\"data\":{\"a\":\"%s\"}}"
+                                .formatted(value)),
+                200);
         check(
                 watch.await(event -> event.json().contains(value), TIMEOUT),
                 "a patch caused no event");
@@ -146,8 +150,9 @@ public final class ApiGrowth {
     private void reportHeap(int definitions) {
         long bytes = server instanceof LocalApiServer leme ? leme.liveHeapBytes() : -1;
         if (bytes >= 0) {
-            String text = "serves %,d definitions of %d KB with %,d MiB of live heap";
-            remarks.accept(text.formatted(definitions, DEFINITION_BYTES / 1000, bytes >> 20));
+            remarks.accept(
+                    "serves %,d definitions of %d KB with %,d MiB of live heap"
+                            .formatted(definitions, DEFINITION_BYTES / 1000, bytes >> 20));
         }
     }
 
@@ -182,14 +187,16 @@ public final class ApiGrowth {
         var fields = new StringJoiner(",");
         for (int i = 0; fields.length() < bytes; i++) {
             String name = "field" + i + "Of" + number;
-            String field = "\"%s\":{\"type\":\"string\",\"maxLength\":253,\"description\":\"%s\"}";
-            fields.add(field.formatted(name, (name + " is optional. ").repeat(4)));
+            fields.add(
+                    "\"%s\":{\"type\":\"string\",\"maxLength\":253,\"description\":\"%s\"}"
+                            .formatted(name, (name + " is optional. ").repeat(4)));
         }
         String schema =
                 """
                 {"type":"object","properties":{"spec":{"type":"object","properties":{%s}}}}\
-                """;
+                """
+                        .formatted(fields);
         String group = "group" + number / KINDS_PER_GROUP + ".example.com";
-        return new CustomKind(group, "Kind" + number, true, schema.formatted(fields));
+        return new CustomKind(group, "Kind" + number, true, schema);
     }
 }

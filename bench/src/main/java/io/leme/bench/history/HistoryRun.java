@@ -55,9 +55,8 @@ public record HistoryRun(CommandLine line) implements BenchCommand {
             long resident = server.largestResidentBytes();
             long disk = DataDirectory.bytes(directory.store());
             long heap = server.liveHeapBytes();
-            String load =
-                    describe(
-                            "{--changes} changes of {--pods} pods with a turnover of {--turnover} %");
+            String load = describe("{--changes} changes of {--pods} pods");
+            load += describe(" with a turnover of {--turnover} %");
             System.out.printf(
                     "%s; %s, written in %,d s%n", machine(), load, history.writingSeconds());
             System.out.print(times.text());

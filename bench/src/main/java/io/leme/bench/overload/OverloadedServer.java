@@ -47,8 +47,9 @@ record OverloadedServer(LocalApiServer server, BenchNamespace heavy, BenchNamesp
                 {"metadata":{"name":"%1$s"},"roleRef":{"kind":"ClusterRole","name":\
                 "cluster-admin"},"subjects":[{"kind":"ServiceAccount","name":"default",\
                 "namespace":"%1$s"}]}\
-                """;
-        admin.call(OutgoingRequest.post(BINDINGS, binding.formatted(namespace.name())), 201);
+                """
+                        .formatted(namespace.name());
+        admin.call(OutgoingRequest.post(BINDINGS, binding), 201);
         var request =
                 OutgoingRequest.post(
                         namespace.path("serviceaccounts/default/token"),

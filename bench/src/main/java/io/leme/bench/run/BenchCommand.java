@@ -66,7 +66,7 @@ public interface BenchCommand {
     /// @param inAll whether the name `all` includes a scenario
     default <T extends Enum<T>> List<T> scenarios(Class<T> type, Predicate<T> inAll) {
         List<String> names = line().list("--scenarios");
-        List<String> known = EnumSet.allOf(type).stream().map(T::toString).toList();
+        List<String> known = EnumSet.allOf(type).stream().map(Enum::toString).toList();
         if (!names.stream().allMatch(name -> name.equals("all") || known.contains(name))) {
             line().problem("--scenarios", "may name only " + known + " and all");
         }

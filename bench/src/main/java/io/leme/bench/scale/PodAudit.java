@@ -71,8 +71,9 @@ record PodAudit(ClusterClient admin, PodSlots slots, Findings found) {
         long surplus = listed - (slots.size() - missing.size());
         if (surplus > 0 || !missing.isEmpty()) {
             String problem =
-                    "the pages lack %d pods, and have %d that are repeated or should not exist";
-            found.problems().add(problem.formatted(missing.size(), surplus));
+                    "the pages lack %d pods, and have %d that are repeated or should not exist"
+                            .formatted(missing.size(), surplus);
+            found.problems().add(problem);
         }
     }
 

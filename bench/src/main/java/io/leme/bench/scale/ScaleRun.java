@@ -52,8 +52,9 @@ public final class ScaleRun implements BenchCommand {
         if (2 + 2 * Math.ceilDiv(mounted * line.number("--watched-percent", 0, 100), 100)
                 > MAX_WATCHES_OF_A_NODE) {
             line.problem(
-                    "--pods-per-node and --watched-percent make more than %d watches on the connection of a node"
-                            .formatted(MAX_WATCHES_OF_A_NODE));
+                    "--pods-per-node and --watched-percent make more than "
+                            + MAX_WATCHES_OF_A_NODE
+                            + " watches on the connection of a node");
         }
         line.need("--kubeconfig", "--server-pid");
     }

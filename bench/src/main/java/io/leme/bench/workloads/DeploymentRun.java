@@ -105,7 +105,8 @@ public record DeploymentRun(CommandLine line) implements BenchCommand {
                 create(
                         caller,
                         objects.path("services"),
-                        "{'metadata':{'name':'app'},'spec':{'selector':{'app':'app'},'ports':[{'port':80}]}}");
+                        "{'metadata':{'name':'app'},'spec':{'selector':{'app':'app'},"
+                                + "'ports':[{'port':80}]}}");
                 caller.call(
                         OutgoingRequest.mergePatch(deployments("default") + "/web-0", scale), 200);
                 deploy(endpoint, objects.name(), "app", CASE_REPLICAS);

@@ -80,14 +80,15 @@ public final class NodeBodies {
                 nodeUid.isEmpty()
                         ? ""
                         : """
-                        ,"ownerReferences":[{"apiVersion":"v1","kind":"Node","name":"%s","uid":"%s"}]\
+                        ,"ownerReferences":[\
+                        {"apiVersion":"v1","kind":"Node","name":"%s","uid":"%s"}]\
                         """
                                 .formatted(node, nodeUid);
         String lease =
                 """
                 {"apiVersion":"coordination.k8s.io/v1","kind":"Lease","metadata":{"name":"%1$s",\
-                "resourceVersion":"%2$s"%3$s},"spec":{"holderIdentity":"%1$s","leaseDurationSeconds":40,\
-                "renewTime":"%4$s"}}\
+                "resourceVersion":"%2$s"%3$s},"spec":{"holderIdentity":"%1$s",\
+                "leaseDurationSeconds":40,"renewTime":"%4$s"}}\
                 """
                         .formatted(node, version, owner, MICRO_TIME.format(Instant.now()));
         return version.isEmpty()
