@@ -51,10 +51,10 @@ record ManualCommand(CommandLine line) implements BenchCommand {
         CONTROL_PLANE("control-plane --warm-up 110s --duration 15s"),
         HISTORY("history");
 
-        private final List<String> commands;
+        private final String lines;
 
         Table(String... commands) {
-            this.commands = List.of(commands);
+            lines = String.join("\n", commands);
         }
     }
 
@@ -78,7 +78,8 @@ record ManualCommand(CommandLine line) implements BenchCommand {
     }
 
     List<List<String>> commands(Table table) {
-        return table.commands.stream()
+        return table.lines
+                .lines()
                 .map(text -> Stream.of(text.split(" ")).flatMap(this::fill).toList())
                 .toList();
     }

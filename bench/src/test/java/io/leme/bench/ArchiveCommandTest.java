@@ -9,6 +9,7 @@ import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.Sample;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,9 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 class ArchiveCommandTest {
     @Test
     void measuresANewArchiveAndRefusesAUsedOne(@TempDir Path root) throws Exception {
-        String flags =
-                "archive --rate 20 --value-bytes 300 --warm-up 0s --duration 1s --temp-dir %s --archive-url %<s/archive";
-        var words = List.of(flags.formatted(root).split(" "));
+        String flags = "archive --rate 20 --value-bytes 300 --warm-up 0s --duration 1s";
+        var words = new ArrayList<>(List.of(flags.split(" ")));
+        words.addAll(List.of("--temp-dir=" + root, "--archive-url=" + root.resolve("archive")));
         var command = new ArchiveCommand(CommandLine.parse(BenchCommands.BENCH, words).check());
         ServerProgram store = ServerProgram.leme(ShortLivedJvm.options());
 

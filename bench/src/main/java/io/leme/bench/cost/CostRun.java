@@ -135,9 +135,9 @@ final class CostRun {
         return System.nanoTime() - start;
     }
 
-    private static void repeat(int times, Runnable put) {
+    private static void repeat(int times, LongSupplier put) {
         for (int i = 0; i < times; i++) {
-            put.run();
+            var _ = put.getAsLong();
             LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
@@ -146,7 +146,7 @@ final class CostRun {
             throws IOException, InterruptedException {
         // A first scrape has code compiled, which is not to count.
         var _ = scrape();
-        repeat(puts / 2, put::getAsLong);
+        repeat(puts / 2, put);
         var threads = new MemberThreads(cluster.processIds());
         var slow = new SlowPuts(threads::runNanos, segmentsVersion());
         var before = ClusterCounters.read(cluster, threads, scrape(), directory);
@@ -179,7 +179,7 @@ final class CostRun {
                     || !strace.isAlive()) {
                 return Double.NaN;
             }
-            repeat(traced, put::getAsLong);
+            repeat(traced, put);
         }
         Matcher total = TRACED_CALLS.matcher(Files.readString(log));
         return total.find() ? Double.parseDouble(total.group(1)) / traced : Double.NaN;

@@ -27,8 +27,8 @@ final class SlowPuts {
         this.segmentsVersion = segmentsVersion;
     }
 
-    /// @param put returns its latency in nanoseconds
-    void record(LongSupplier put) {
+    /// @param put returns its latency in nanoseconds, and so does this method
+    long record(LongSupplier put) {
         long segments = segmentsVersion.getAsLong();
         long[] before = THREADS.stream().mapToLong(runNanos).toArray();
         long nanos = put.getAsLong();
@@ -45,6 +45,7 @@ final class SlowPuts {
                 new Put(
                         nanos,
                         segmentsVersion.getAsLong() == segments ? cause : Cause.NEW_SEGMENT));
+        return nanos;
     }
 
     double millis(int percentile) {

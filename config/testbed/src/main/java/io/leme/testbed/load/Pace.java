@@ -1,5 +1,7 @@
 package io.leme.testbed.load;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -56,7 +58,10 @@ public sealed interface Pace {
             var next = new AtomicLong();
             return switch (arrivals) {
                 case EVEN ->
-                        () -> begin + (long) (next.getAndIncrement() * 1e3 / perSecond) * 1_000_000;
+                        () ->
+                                begin
+                                        + MILLISECONDS.toNanos(
+                                                (long) (next.getAndIncrement() * 1e3 / perSecond));
                 case RANDOM ->
                         () ->
                                 begin
