@@ -38,19 +38,6 @@ final class CacheTraining implements AutoCloseable {
     /// Each method waits for its compilation, so a busy machine records as much as an idle one.
     private static final String BLOCKING = " -XX:-BackgroundCompilation";
 
-    /// The usual commands, on a store without TLS and on a gateway. Every start loads all classes
-    /// of the cache, so rare commands are left out.
-    private static final String COMMANDS =
-            """
-            get a --endpoints %1$s
-            status --endpoints %1$s
-            kv put a b --data-dir data
-            kv get a --data-dir data
-            status --data-dir data
-            get namespaces --data-dir data
-            log namespaces --since 1h --data-dir data
-            """;
-
     private final Checkout checkout;
     private final Path script;
     private final String name;
@@ -200,14 +187,26 @@ final class CacheTraining implements AutoCloseable {
                 && runClient(QUICK, "bench train-gateway --kubeconfig data/kubeconfig");
     }
 
+    /// The usual commands, on a store without TLS and on a gateway. Every start loads all classes
+    /// of the cache, so rare commands are left out.
     private boolean trainTerminal(String up) throws IOException, InterruptedException {
         String url = "http://127.0.0.1:" + ports.get(3);
         startServer(QUICK, up);
         String store =
                 "store --listen-client-urls %1$s --advertise-client-urls %1$s".formatted(url);
         startServer(QUICK, store + " --listen-peer-urls http://127.0.0.1:" + ports.get(4));
-        String option = "-Dleme.training=\"" + COMMANDS.formatted(url).replace("\n", "\\n") + '"';
-        Files.writeString(directory.resolve("options"), option);
+        String commands =
+                """
+                get a --endpoints STORE
+                status --endpoints STORE
+                kv put a b --data-dir data
+                kv get a --data-dir data
+                status --data-dir data
+                get namespaces --data-dir data
+                log namespaces --since 1h --data-dir data
+                """;
+        String escaped = commands.replace("STORE", url).replace("\n", "\\n");
+        Files.writeString(directory.resolve("options"), "-Dleme.training=\"" + escaped + '"');
         return awaitLine(0, "Leme is ready")
                 && awaitLine(1, "ready to serve client requests")
                 && runClient("@options" + RECORD, "kv put a b --endpoints " + url);
