@@ -1,6 +1,6 @@
 package io.leme.bench.micro;
 
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.codec.EnvelopeCodec;
@@ -54,9 +54,9 @@ public class ApplyPutBenchmark extends Microbenchmark {
         if (stamping == Stamping.NOTHING) {
             return plain;
         }
-        List<Author> authors =
+        List<CommandAuthor> authors =
                 plain.commands().stream()
-                        .map(_ -> stamping == Stamping.TIME ? Author.NONE : kubelet())
+                        .map(_ -> stamping == Stamping.TIME ? CommandAuthor.NONE : kubelet())
                         .toList();
         return new Envelope(
                 plain.origin(),
@@ -66,8 +66,8 @@ public class ApplyPutBenchmark extends Microbenchmark {
                 authors);
     }
 
-    private static Author kubelet() {
-        return Author.of(
+    private static CommandAuthor kubelet() {
+        return CommandAuthor.of(
                 "gateway",
                 "system:node:node-17",
                 "kubelet/v1.37.0",

@@ -13,7 +13,7 @@ import io.leme.store.config.MemberSettings;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Health;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
@@ -469,7 +469,7 @@ public final class StoreServer implements AutoCloseable {
     }
 
     /// Logs changes of the leader.
-    private static final class LeaderLog implements Leadership.Listener {
+    private static final class LeaderLog implements LeaderView.Listener {
         @Override
         public void leaderChanged(OptionalLong leader) {
             if (leader.isPresent()) {

@@ -13,7 +13,7 @@ import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
 import io.leme.store.rpc.call.AuthorInterceptor;
@@ -55,10 +55,10 @@ final class AuthorsTest {
 
         assertThat(authors())
                 .containsExactly(
-                        Author.ofStoreUser("client"),
+                        CommandAuthor.ofStoreUser("client"),
                         author("client", "alice"),
                         author("client", "alice"),
-                        Author.ofStoreUser("client"),
+                        CommandAuthor.ofStoreUser("client"),
                         author("client", "x".repeat(256)),
                         author("client", "alice"),
                         author("local", "alice"),
@@ -101,7 +101,7 @@ final class AuthorsTest {
     }
 
     /// Of all revisions, which must have stamps.
-    private List<Author> authors() {
+    private List<CommandAuthor> authors() {
         try (var state =
                         new Applier(
                                 directory.resolve("member/state"),
@@ -134,8 +134,8 @@ final class AuthorsTest {
                 .toByteArray();
     }
 
-    private static Author author(String storeUser, String user) {
-        return Author.of(storeUser, user, "kubectl", "patch", "17", "bob");
+    private static CommandAuthor author(String storeUser, String user) {
+        return CommandAuthor.of(storeUser, user, "kubectl", "patch", "17", "bob");
     }
 
     private static Channel claiming(Channel channel, byte[] header) {

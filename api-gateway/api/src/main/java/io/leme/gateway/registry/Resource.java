@@ -149,14 +149,14 @@ public interface Resource {
         throw unsupported("patch");
     }
 
-    default DeleteResult delete(
+    default DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         throw unsupported("delete");
     }
 
     /// Deletes a value that can't be read, without admission, finalizers or a grace period. The
     /// caller has authorized the verb `unsafe-delete-ignore-read-errors`.
-    default DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
+    default DeleteOutcome deleteUnreadable(NamespacedName name, boolean dryRun) {
         throw unsupported("delete");
     }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueObserver;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
@@ -155,7 +155,7 @@ class RequestMetricsTest {
                                 new WorkQueue<>(
                                         QueueThreads.virtual("test"),
                                         1,
-                                        Backoff.upTo(Duration.ofSeconds(1)),
+                                        ExponentialBackoff.upTo(Duration.ofSeconds(1)),
                                         blocking));
         try (queue) {
             List.of("a", "b", "b", "c", "d").forEach(queue::add);

@@ -1,6 +1,6 @@
 package io.leme.controllers.autoscaling;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -59,7 +59,7 @@ public final class AutoscalerController extends ObjectController {
     }
 
     /// Notices a target that is created after its autoscaler, or is scaled by somebody else.
-    private void workloadChanged(Change change) {
+    private void workloadChanged(InformerEvent change) {
         if (!change.affects(KubeObject::spec)) {
             return;
         }
@@ -71,7 +71,7 @@ public final class AutoscalerController extends ObjectController {
         }
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         for (KubeObject autoscaler : objects.in(change.object().namespace())) {
             if (change.anyState(pod -> selects(autoscaler, pod))) {
                 controller.enqueuePaced(

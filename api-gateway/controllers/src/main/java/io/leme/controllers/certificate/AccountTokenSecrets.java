@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -83,7 +83,7 @@ public record AccountTokenSecrets(
         context.listen(
                 context.informer(ApiKind.SERVICE_ACCOUNT),
                 change -> {
-                    if (change instanceof Change.Deleted(KubeObject account)) {
+                    if (change instanceof InformerEvent.Deleted(KubeObject account)) {
                         enqueueNamespace.accept(account.namespace());
                     }
                 });

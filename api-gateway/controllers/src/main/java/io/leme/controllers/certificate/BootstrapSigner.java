@@ -1,7 +1,7 @@
 package io.leme.controllers.certificate;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -25,7 +25,7 @@ public record BootstrapSigner(
                         context.clientOf("bootstrap-signer"),
                         context.clock().wallClock());
         Controller controller = context.controller("bootstrap-signer", 1, self::sync);
-        Consumer<Change> listener =
+        Consumer<InformerEvent> listener =
                 change -> {
                     if (change.object().key().equals(ClusterInfoPublisher.KEY)
                             || BootstrapToken.of(change.object()).isPresent()) {

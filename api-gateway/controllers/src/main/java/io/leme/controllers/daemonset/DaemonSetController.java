@@ -1,6 +1,6 @@
 package io.leme.controllers.daemonset;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -15,7 +15,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.view.PodPhase;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.ParallelRequests;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,7 +67,7 @@ public final class DaemonSetController extends ObjectController {
         controller.watchRelated(nodes, change -> mayChangeFit(change) ? objects.all() : List.of());
     }
 
-    private static boolean mayChangeFit(Change change) {
+    private static boolean mayChangeFit(InformerEvent change) {
         return change.affects(KubeObject::labels) || change.affects(node -> node.asNode().taints());
     }
 
@@ -181,8 +181,8 @@ public final class DaemonSetController extends ObjectController {
     ///
     /// Threads: the one that syncs the set.
     static final class FailedPodBackoff {
-        private static final Backoff PAUSES =
-                new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(15));
+        private static final ExponentialBackoff PAUSES =
+                new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(15));
 
         private final Map<String, Deletion> lastByNode = new HashMap<>();
         private String generation = "";

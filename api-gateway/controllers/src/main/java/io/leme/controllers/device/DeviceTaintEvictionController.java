@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.ApiFields;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -66,7 +66,7 @@ public final class DeviceTaintEvictionController extends ObjectController {
         controller.enqueueAll(objects.indexed(PodClaimSync.PODS_BY_CLAIM, claim.key().path()));
     }
 
-    private void sliceChanged(Change change) {
+    private void sliceChanged(InformerEvent change) {
         claims.indexed(CLAIMS_BY_POOL, DeviceId.poolOf(change.object()))
                 .forEach(this::enqueuePodsOf);
     }
@@ -74,7 +74,7 @@ public final class DeviceTaintEvictionController extends ObjectController {
     /// They are followed from the first pod on that has a device.
     private synchronized TaintSources sources() {
         if (sources == null) {
-            Consumer<Change> ruleChanged = _ -> claims.all().forEach(this::enqueuePodsOf);
+            Consumer<InformerEvent> ruleChanged = _ -> claims.all().forEach(this::enqueuePodsOf);
             sources =
                     new TaintSources(
                             context.follow(DeviceClaims.SLICE, this::sliceChanged),

@@ -1,6 +1,6 @@
 package io.leme.controllers.device;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -41,7 +41,7 @@ public final class ResourceClaimController {
         }
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
         boolean extended = pod.status().has("extendedResourceClaimStatus");
         if (pod.spec().has("resourceClaims") || extended) {
@@ -50,7 +50,7 @@ public final class ResourceClaimController {
         }
     }
 
-    private void claimChanged(Change change) {
+    private void claimChanged(InformerEvent change) {
         NamespacedName key = change.object().key();
         ofClaims.enqueue(key);
         ofPods.enqueueAll(

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.disruption.BudgetStatus.DisruptedPods;
 import io.leme.controllers.informer.ApiFields;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
@@ -64,8 +64,8 @@ public final class DisruptionController {
         scale.workloads().forEach(workloads -> context.listen(workloads, this::workloadChanged));
     }
 
-    private void podChanged(Change change) {
-        if (change instanceof Change.Updated(KubeObject before, KubeObject after)
+    private void podChanged(InformerEvent change) {
+        if (change instanceof InformerEvent.Updated(KubeObject before, KubeObject after)
                 && before.asPod().isReady() == after.asPod().isReady()
                 && before.isTerminating() == after.isTerminating()
                 && before.controller().equals(after.controller())
@@ -74,7 +74,7 @@ public final class DisruptionController {
         }
         for (KubeObject budget : budgets.in(change.object().namespace())) {
             if (selectsAny(budget, change.states())) {
-                if (change instanceof Change.Deleted(KubeObject pod)) {
+                if (change instanceof InformerEvent.Deleted(KubeObject pod)) {
                     completed.noteDeletion(budget, pod);
                 }
                 schedule(budget);
@@ -88,8 +88,8 @@ public final class DisruptionController {
                 .isPresent();
     }
 
-    private void workloadChanged(Change change) {
-        if (change instanceof Change.Updated(KubeObject before, KubeObject after)
+    private void workloadChanged(InformerEvent change) {
+        if (change instanceof InformerEvent.Updated(KubeObject before, KubeObject after)
                 && !before.spec().path("replicas").equals(after.spec().path("replicas"))) {
             budgets.in(after.namespace()).stream()
                     .filter(BudgetStatus::needsScale)

@@ -2,7 +2,7 @@ package io.leme.controllers.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
@@ -54,7 +54,7 @@ public final class EndpointsController {
         context.listen(
                 services,
                 change -> {
-                    if (change instanceof Change.Deleted(KubeObject service)) {
+                    if (change instanceof InformerEvent.Deleted(KubeObject service)) {
                         deletedServices.add(service.key());
                     } else {
                         deletedServices.remove(change.object().key());

@@ -1,7 +1,7 @@
 package io.leme.controllers.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -45,7 +45,7 @@ final class ServiceQueue {
         context.listen(
                 pods,
                 change -> {
-                    if (!(change instanceof Change.Updated(KubeObject before, KubeObject after))
+                    if (!(change instanceof InformerEvent.Updated(KubeObject before, KubeObject after))
                             || differ(before, after)) {
                         change.states().forEach(this::enqueueServicesOf);
                     }

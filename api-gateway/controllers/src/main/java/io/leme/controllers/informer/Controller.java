@@ -5,7 +5,7 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.KeyTimers;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
@@ -29,7 +29,7 @@ import org.slf4j.event.Level;
 ///
 /// Threads: any. A key is synced by one thread at a time.
 public final class Controller {
-    private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(5), Duration.ofMinutes(1));
+    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofMillis(5), Duration.ofMinutes(1));
 
     /// A key that has failed this often in a row is logged once.
     private static final int LOGGED_FAILURE = 12;
@@ -62,7 +62,7 @@ public final class Controller {
     }
 
     /// Enqueues the object of each change that matters.
-    public void watch(Informer informer, Predicate<Change> matters) {
+    public void watch(Informer informer, Predicate<InformerEvent> matters) {
         context.listen(
                 informer,
                 change -> {
@@ -73,12 +73,12 @@ public final class Controller {
     }
 
     /// Enqueues the objects that each change affects, which may be of another kind.
-    public void watchRelated(Informer informer, Function<Change, List<KubeObject>> affected) {
+    public void watchRelated(Informer informer, Function<InformerEvent, List<KubeObject>> affected) {
         context.listen(informer, change -> enqueueAll(affected.apply(change)));
     }
 
     /// Enqueues the controlling owners before and after a change, if they are of this kind.
-    public void enqueueOwners(Change change, ApiKind kind) {
+    public void enqueueOwners(InformerEvent change, ApiKind kind) {
         for (KubeObject state : change.states()) {
             state.controller()
                     .filter(owner -> owner.is(kind))

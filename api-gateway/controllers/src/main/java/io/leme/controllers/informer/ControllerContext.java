@@ -125,13 +125,13 @@ public final class ControllerContext implements AutoCloseable {
     /// From [#start] on, reports the objects of the informer as added, and then all changes.
     ///
     /// @param listener may read informers and enqueue keys, and must not block
-    public void listen(Informer informer, Consumer<Change> listener) {
+    public void listen(Informer informer, Consumer<InformerEvent> listener) {
         subscriptions.add(() -> subscribe(informer, listener));
     }
 
     /// Like [#listen], for a sync that is the first to need a kind. It returns when the informer is
     /// filled. The kind must be served, because all components wait for all informers.
-    public Informer follow(ApiKind kind, Consumer<Change> listener) {
+    public Informer follow(ApiKind kind, Consumer<InformerEvent> listener) {
         Informer informer = informer(kind);
         if (!tryAwaitWrites()) {
             throw ApiErrors.serviceUnavailable("the component has stopped");
@@ -140,7 +140,7 @@ public final class ControllerContext implements AutoCloseable {
         return informer;
     }
 
-    private void subscribe(Informer informer, Consumer<Change> listener) {
+    private void subscribe(Informer informer, Consumer<InformerEvent> listener) {
         informer.addListener(listener);
         onStop(() -> informer.removeListener(listener));
     }

@@ -13,7 +13,7 @@ import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -74,7 +74,7 @@ final class EventSink {
                 new WorkQueue<>(
                         QueueThreads.inCluster("events", clock),
                         1,
-                        Backoff.upTo(REFILL),
+                        ExponentialBackoff.upTo(REFILL),
                         occurrence -> {
                             pause.run(() -> write(occurrence));
                             return true;

@@ -44,7 +44,7 @@ public final class Informer {
     private final PendingWrites pending = new PendingWrites();
 
     /// Also the lock that is held while a change is applied and reported.
-    private final List<Consumer<Change>> listeners = new ArrayList<>();
+    private final List<Consumer<InformerEvent>> listeners = new ArrayList<>();
 
     /// The uid of the object that is being removed, until the listeners have been told.
     private volatile @Nullable String removing;
@@ -229,17 +229,17 @@ public final class Informer {
     }
 
     /// Reports the present objects as added, and from then on all changes.
-    void addListener(Consumer<Change> listener) {
+    void addListener(Consumer<InformerEvent> listener) {
         synchronized (listeners) {
             ScopedValue.where(FAILS_ON_UNREADABLE, false)
                     .run(() ->
                             cache.all()
-                                    .forEach(object -> report(listener, new Change.Added(object))));
+                                    .forEach(object -> report(listener, new InformerEvent.Added(object))));
             listeners.add(listener);
         }
     }
 
-    void removeListener(Consumer<Change> listener) {
+    void removeListener(Consumer<InformerEvent> listener) {
         synchronized (listeners) {
             listeners.remove(listener);
         }
@@ -260,7 +260,7 @@ public final class Informer {
             }
             KubeObject before = cache.put(object);
             unreadable.remove(object.key());
-            report(before == null ? new Change.Added(object) : new Change.Updated(before, object));
+            report(before == null ? new InformerEvent.Added(object) : new InformerEvent.Updated(before, object));
         }
     }
 
@@ -277,7 +277,7 @@ public final class Informer {
             boolean wasCached = cache.remove(object.key());
             unreadable.remove(object.key());
             if (wasCached) {
-                report(new Change.Deleted(object));
+                report(new InformerEvent.Deleted(object));
             }
             removing = null;
         }
@@ -294,11 +294,11 @@ public final class Informer {
         unreadable.retainAll(listed);
     }
 
-    private void report(Change change) {
+    private void report(InformerEvent change) {
         listeners.forEach(listener -> report(listener, change));
     }
 
-    private static void report(Consumer<Change> listener, Change change) {
+    private static void report(Consumer<InformerEvent> listener, InformerEvent change) {
         try {
             listener.accept(change);
         } catch (RuntimeException broken) {

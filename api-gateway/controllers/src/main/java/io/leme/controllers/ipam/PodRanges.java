@@ -2,7 +2,7 @@ package io.leme.controllers.ipam;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -94,9 +94,9 @@ public final class PodRanges {
         return !spec.path("podCIDRs").isEmpty();
     }
 
-    private void onNode(Change change) {
+    private void onNode(InformerEvent change) {
         KubeObject node = change.object();
-        if (change instanceof Change.Deleted) {
+        if (change instanceof InformerEvent.Deleted) {
             reservations.release(node.key());
             controller.enqueueAll(nodes.indexed(WITHOUT_RANGE, ""));
         } else if (hasRange(node.spec())) {

@@ -2,7 +2,7 @@ package io.leme.controllers.job;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
@@ -55,7 +55,7 @@ public final class CronJobController extends ObjectController {
         context.listen(self.jobs, self::jobChanged);
     }
 
-    private void jobChanged(Change change) {
+    private void jobChanged(InformerEvent change) {
         if (change.affects(Jobs::isFinished) || change.affects(KubeObject::controller)) {
             controller.enqueueOwners(change, ApiKind.CRON_JOB);
         }

@@ -4,7 +4,7 @@ import io.leme.controllers.owner.Deadlines;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 ///
 /// Threads: any, but one for each job at a time.
 final class JobBackoff {
-    private static final Backoff PAUSES =
-            new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
+    private static final ExponentialBackoff PAUSES =
+            new ExponentialBackoff(Duration.ofSeconds(10), Duration.ofMinutes(10));
 
     /// More failures than these do not make the pause longer.
     private static final int MAX_FAILURES = 7;

@@ -1,7 +1,7 @@
 package io.leme.controllers.job;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.job.JobStatusWriter.JobPodCounts;
@@ -154,9 +154,9 @@ public final class JobController extends ObjectController {
         return released.size();
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
-        if (change instanceof Change.Updated(KubeObject before, _) && isClaimedAlike(before, pod)) {
+        if (change instanceof InformerEvent.Updated(KubeObject before, _) && isClaimedAlike(before, pod)) {
             if (pod.controller().filter(owner -> owner.is(ApiKind.JOB)).isPresent()
                     && !countsAlike(before, pod)) {
                 enqueueOwner(pod);

@@ -1,6 +1,6 @@
 package io.leme.controllers.job;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -32,11 +32,11 @@ final class NewJobs {
         context.listen(context.informer(ApiKind.JOB), this::note);
     }
 
-    private void note(Change change) {
+    private void note(InformerEvent change) {
         KubeObject job = change.object();
-        if (change instanceof Change.Deleted) {
+        if (change instanceof InformerEvent.Deleted) {
             keptUntil.remove(job.uid());
-        } else if (change instanceof Change.Added && job.annotation(SCHEDULED).isEmpty()) {
+        } else if (change instanceof InformerEvent.Added && job.annotation(SCHEDULED).isEmpty()) {
             keptUntil.put(job.uid(), context.unscaledMonotonic().plus(SHORTEST_LIFE));
         }
     }

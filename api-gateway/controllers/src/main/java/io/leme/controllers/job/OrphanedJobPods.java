@@ -1,6 +1,6 @@
 package io.leme.controllers.job;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -36,7 +36,7 @@ final class OrphanedJobPods extends ObjectController {
         context.listen(
                 self.jobs,
                 change -> {
-                    if (change instanceof Change.Deleted || Jobs.isFinished(change.object())) {
+                    if (change instanceof InformerEvent.Deleted || Jobs.isFinished(change.object())) {
                         self.objects.controlledBy(change.object()).forEach(check);
                     }
                 });

@@ -1,6 +1,6 @@
 package io.leme.controllers.nodelifecycle;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -72,21 +72,21 @@ final class HeartbeatMonitor {
         return checksLeft.getOrDefault(node, 0) < 0;
     }
 
-    private void nodeChanged(Change change) {
+    private void nodeChanged(InformerEvent change) {
         KubeObject node = change.object();
         switch (change) {
-            case Change.Added _ ->
+            case InformerEvent.Added _ ->
                     checksLeft.put(
                             node.name(),
                             node.asNode().ready().json().path("status").asText("").isEmpty()
                                     ? STARTUP_GRACE_CHECKS
                                     : GRACE_CHECKS);
-            case Change.Updated(KubeObject before, KubeObject after) -> {
+            case InformerEvent.Updated(KubeObject before, KubeObject after) -> {
                 if (hasPostedStatus(before, after)) {
                     heard(node.name());
                 }
             }
-            case Change.Deleted _ -> checksLeft.remove(node.name());
+            case InformerEvent.Deleted _ -> checksLeft.remove(node.name());
         }
     }
 
@@ -96,9 +96,9 @@ final class HeartbeatMonitor {
                 && !before.asNode().ready().equals(after.asNode().ready());
     }
 
-    private void leaseChanged(Change change) {
+    private void leaseChanged(InformerEvent change) {
         boolean renewed =
-                !(change instanceof Change.Deleted)
+                !(change instanceof InformerEvent.Deleted)
                         && change.affects(lease -> lease.spec().path("renewTime"));
         if (renewed && change.object().namespace().equals(LEASE_NAMESPACE)) {
             heard(change.object().name());

@@ -1,7 +1,7 @@
 package io.leme.controllers.nodelifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
@@ -66,7 +66,7 @@ public final class NodeLifecycleController extends ObjectController {
         heartbeats.expire(node);
     }
 
-    private void nodeChanged(Change change) {
+    private void nodeChanged(InformerEvent change) {
         KubeObject node = change.object();
         boolean wasOutage = zones.isOutage();
         zones.update(change, context.monotonic());
@@ -77,9 +77,9 @@ public final class NodeLifecycleController extends ObjectController {
             controller.enqueueAll(objects.all());
         }
         controller.enqueue(node.key());
-        if (change instanceof Change.Deleted) {
+        if (change instanceof InformerEvent.Deleted) {
             report(node, "RemovingNode", "Removing Node " + node.name() + " from Controller");
-        } else if (change instanceof Change.Added && isNew(node)) {
+        } else if (change instanceof InformerEvent.Added && isNew(node)) {
             report(node, "RegisteredNode", "Registered Node " + node.name() + " in Controller");
         }
     }

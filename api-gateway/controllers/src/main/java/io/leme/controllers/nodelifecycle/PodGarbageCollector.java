@@ -1,6 +1,6 @@
 package io.leme.controllers.nodelifecycle;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -67,18 +67,18 @@ public final class PodGarbageCollector extends ObjectController {
         context.listen(collector.objects, collector::podChanged);
     }
 
-    private List<KubeObject> podsAffectedBy(Change ofNode) {
+    private List<KubeObject> podsAffectedBy(InformerEvent ofNode) {
         return ofNode.affects(Taint::isOutOfService)
                 ? objects.indexed(ObjectIndex.NODE_NAME, ofNode.object().name())
                 : List.of();
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
         if (lacksNode(pod) || terminatesWithoutKubelet(pod)) {
             controller.enqueue(pod.key());
         }
-        if (change instanceof Change.Deleted || pod.isTerminating() || !pod.asPod().isTerminal()) {
+        if (change instanceof InformerEvent.Deleted || pod.isTerminating() || !pod.asPod().isTerminal()) {
             terminated.remove(pod.key());
         } else if (terminated.add(pod.key()) && terminated.size() > maxTerminated) {
             selection.enqueue(TERMINATED);

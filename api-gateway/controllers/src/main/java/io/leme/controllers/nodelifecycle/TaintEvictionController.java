@@ -1,6 +1,6 @@
 package io.leme.controllers.nodelifecycle;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -52,10 +52,10 @@ public final class TaintEvictionController extends ObjectController {
         });
     }
 
-    private void nodeChanged(Change change) {
+    private void nodeChanged(InformerEvent change) {
         List<Taint> taints = evictingTaints(change.object());
         boolean matters =
-                change instanceof Change.Updated(KubeObject before, _)
+                change instanceof InformerEvent.Updated(KubeObject before, _)
                         ? !evictingTaints(before).equals(taints)
                         : !taints.isEmpty();
         if (matters) {
@@ -63,7 +63,7 @@ public final class TaintEvictionController extends ObjectController {
         }
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
         if (countdowns.containsKey(pod.key()) || !taintsFor(pod).isEmpty()) {
             controller.enqueue(pod.key());

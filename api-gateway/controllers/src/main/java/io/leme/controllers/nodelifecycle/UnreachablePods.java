@@ -1,7 +1,7 @@
 package io.leme.controllers.nodelifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -30,7 +30,7 @@ final class UnreachablePods extends ObjectController {
         // Not on updates, because a kubelet that returns may report its pods before its node.
         self.controller.watch(
                 self.objects,
-                change -> change instanceof Change.Added && change.object().asPod().isReady());
+                change -> change instanceof InformerEvent.Added && change.object().asPod().isReady());
         self.controller.watchRelated(
                 self.nodes,
                 change ->

@@ -1,6 +1,6 @@
 package io.leme.controllers.nodelifecycle;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import java.time.Duration;
@@ -79,7 +79,7 @@ final class Zones {
 
     /// Evictions that were stopped go on only after a whole interval, in which more nodes can
     /// return.
-    synchronized void update(Change change, MonotonicTime now) {
+    synchronized void update(InformerEvent change, MonotonicTime now) {
         if (isOutage()) {
             outageEnd = now;
         }
@@ -93,7 +93,7 @@ final class Zones {
         KubeObject node = change.object();
         // A deletion may report a state that was never counted.
         KubeObject before = counted.remove(node.name());
-        if (!(change instanceof Change.Deleted)) {
+        if (!(change instanceof InformerEvent.Deleted)) {
             counted.put(node.name(), node);
             count(node, 1);
         }

@@ -2,7 +2,7 @@ package io.leme.controllers.owner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -49,9 +49,9 @@ public record Ownership(ApiClient client, Informer dependents, List<String> fina
                 });
     }
 
-    private static boolean mayNeedAdoption(Change change) {
+    private static boolean mayNeedAdoption(InformerEvent change) {
         return change.object().controller().isEmpty()
-                && !(change instanceof Change.Deleted)
+                && !(change instanceof InformerEvent.Deleted)
                 && (change.affects(KubeObject::controller) || change.affects(KubeObject::labels));
     }
 

@@ -1,7 +1,7 @@
 package io.leme.controllers.replicaset;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -125,8 +125,8 @@ public final class ReplicaSetController extends ObjectController {
                 .toList();
     }
 
-    private void setChanged(Change change) {
-        if (change instanceof Change.Updated(KubeObject before, KubeObject after)
+    private void setChanged(InformerEvent change) {
+        if (change instanceof InformerEvent.Updated(KubeObject before, KubeObject after)
                 && before.generation() == after.generation()) {
             schedule(after);
         } else {
@@ -134,10 +134,10 @@ public final class ReplicaSetController extends ObjectController {
         }
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
         boolean claimMayChange = true;
-        if (change instanceof Change.Updated(KubeObject before, _)) {
+        if (change instanceof InformerEvent.Updated(KubeObject before, _)) {
             claimMayChange =
                     !before.controller().equals(pod.controller())
                             || !before.labels().equals(pod.labels());
@@ -146,7 +146,7 @@ public final class ReplicaSetController extends ObjectController {
             }
         }
         change.states().forEach(state -> objects.ownerOf(state).ifPresent(this::schedule));
-        if (claimMayChange && pod.controller().isEmpty() && !(change instanceof Change.Deleted)) {
+        if (claimMayChange && pod.controller().isEmpty() && !(change instanceof InformerEvent.Deleted)) {
             objects.in(pod.namespace()).stream()
                     .filter(set -> pod.matches(set.podSelector()))
                     .forEach(this::schedule);

@@ -1,7 +1,7 @@
 package io.leme.controllers.scheduler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
@@ -112,12 +112,12 @@ final class PodBinder {
         controller.enqueue(pod.key());
     }
 
-    private void podChanged(Change change) {
+    private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
         Assignment assignment = assignments.get(pod.key());
         if (assignment != null
                 && assignment.pod.uid().equals(pod.uid())
-                && (change instanceof Change.Deleted || !isUnbound(pod))) {
+                && (change instanceof InformerEvent.Deleted || !isUnbound(pod))) {
             assignment.decided.countDown();
             if (!assignment.plan.isEmpty()) {
                 controller.enqueue(pod.key());

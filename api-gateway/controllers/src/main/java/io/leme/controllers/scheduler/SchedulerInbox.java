@@ -1,6 +1,6 @@
 package io.leme.controllers.scheduler;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.scheduler.device.DynamicResources;
@@ -115,7 +115,7 @@ final class SchedulerInbox implements DynamicResources.Listener {
         context.listen(
                 context.informer(kind),
                 change -> {
-                    if (!(change instanceof Change.Updated(KubeObject before, KubeObject after))
+                    if (!(change instanceof InformerEvent.Updated(KubeObject before, KubeObject after))
                             || differs.test(before, after)) {
                         add(notice.apply(change.object().key()));
                     }

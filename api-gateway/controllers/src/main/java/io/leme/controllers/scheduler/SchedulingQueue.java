@@ -4,7 +4,7 @@ import io.leme.controllers.scheduler.filter.Obstacle;
 import io.leme.controllers.scheduler.model.PendingPod;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -31,8 +31,8 @@ final class SchedulingQueue {
     /// More hints than this are replaced by one that lets all pods try.
     private static final int MAX_HINTS = 256;
 
-    private static final Backoff PAUSES =
-            new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
+    private static final ExponentialBackoff PAUSES =
+            new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(10));
 
     private final Map<NamespacedName, QueuedPod> all = new HashMap<>();
     private final NavigableSet<QueuedPod> ready = new TreeSet<>(QueuedPod.ORDER);

@@ -2,7 +2,7 @@ package io.leme.controllers.statefulset;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.StatusEdits;
@@ -53,8 +53,8 @@ public final class StatefulSetController extends ObjectController {
     }
 
     /// A set may wait for the name of a pod that is not its own.
-    private void podChanged(Change change) {
-        if (change instanceof Change.Deleted(KubeObject pod)) {
+    private void podChanged(InformerEvent change) {
+        if (change instanceof InformerEvent.Deleted(KubeObject pod)) {
             objects.get(pod.namespace(), StatefulSet.parentName(pod))
                     .ifPresent(set -> controller.enqueue(set.key()));
         }
@@ -62,7 +62,7 @@ public final class StatefulSetController extends ObjectController {
 
     /// A set may wait until a claim is gone, or is released by a deleted pod. A new claim may need
     /// an owner.
-    private void claimChanged(Change change) {
+    private void claimChanged(InformerEvent change) {
         if (change.affects(StatefulClaims.ClaimRetention::references)) {
             objects.in(change.object().namespace()).stream()
                     .filter(set -> StatefulClaims.isOf(StatefulSet.of(set), change.object()))

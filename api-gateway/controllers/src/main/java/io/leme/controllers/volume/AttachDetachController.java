@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.digest.Digests;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -112,7 +112,7 @@ public final class AttachDetachController {
         context.listen(
                 nodes,
                 change -> {
-                    if (change instanceof Change.Deleted(KubeObject node)) {
+                    if (change instanceof InformerEvent.Deleted(KubeObject node)) {
                         lastInUse.put(node.name(), inUse(node));
                     } else {
                         lastInUse.remove(change.object().name());
@@ -133,7 +133,7 @@ public final class AttachDetachController {
                 attachments,
                 change -> {
                     enqueueNodeOf(change.object());
-                    if (change instanceof Change.Deleted(KubeObject gone)) {
+                    if (change instanceof InformerEvent.Deleted(KubeObject gone)) {
                         diskOf(gone)
                                 .ifPresentOrElse(
                                         this::enqueueUsersOfDisk,

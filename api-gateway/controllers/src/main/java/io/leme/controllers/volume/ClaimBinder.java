@@ -2,7 +2,7 @@ package io.leme.controllers.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -63,7 +63,7 @@ final class ClaimBinder extends ObjectController {
                 });
     }
 
-    private void onVolume(Change change) {
+    private void onVolume(InformerEvent change) {
         KubeObject volume = change.object();
         volume.asVolume().claim().ifPresent(controller::enqueue);
         enqueue(VolumeBindings.CLAIMS_BY_VOLUME, volume.name());

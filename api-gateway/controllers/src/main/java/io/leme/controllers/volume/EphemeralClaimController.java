@@ -2,7 +2,7 @@ package io.leme.controllers.volume;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -33,12 +33,12 @@ public final class EphemeralClaimController extends ObjectController {
         controller.watch(
                 objects,
                 change ->
-                        change instanceof Change.Added(KubeObject pod)
+                        change instanceof InformerEvent.Added(KubeObject pod)
                                 && !ephemeral(pod).isEmpty());
         context.listen(
                 claims,
                 change -> {
-                    if (change instanceof Change.Deleted(KubeObject claim)) {
+                    if (change instanceof InformerEvent.Deleted(KubeObject claim)) {
                         controller.enqueueAll(
                                 objects.indexed(VolumeBindings.PODS_BY_CLAIM, claim.key().path()));
                     }

@@ -1,6 +1,6 @@
 package io.leme.controllers.volume;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.machinery.apiclient.ApiKind;
@@ -23,7 +23,7 @@ public final class VolumeControllers {
         context.listen(
                 context.informer(ApiKind.VOLUME_CLAIM),
                 change -> {
-                    if (change instanceof Change.Updated(KubeObject before, KubeObject claim)
+                    if (change instanceof InformerEvent.Updated(KubeObject before, KubeObject claim)
                             && claim.asClaim().bytes().compareTo(before.asClaim().bytes()) > 0) {
                         events.normal(
                                 claim,

@@ -54,7 +54,7 @@ class InformerTest {
         List<Boolean> waits = new ArrayList<>();
         informer.put(pod);
         informer.addListener(change -> {
-            if (change instanceof Change.Deleted) {
+            if (change instanceof InformerEvent.Deleted) {
                 informer.expectDeletion(pod.key(), pod.uid());
                 waits.add(hasPendingWrites());
             }

@@ -2,7 +2,7 @@ package io.leme.controllers.nodelifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.placement.Taint;
@@ -72,11 +72,11 @@ class ZonesTest extends NodeLifecycleFixture {
     void aDeletedNodeLeavesTheCountThatItWasIn() {
         var zones = new Zones();
         createNode("a");
-        zones.update(new Change.Added(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
+        zones.update(new InformerEvent.Added(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
         post("a", "Ready", "Unknown");
 
-        zones.update(new Change.Deleted(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
-        zones.update(new Change.Added(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
+        zones.update(new InformerEvent.Deleted(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
+        zones.update(new InformerEvent.Added(get(ApiKind.NODE, "a")), MonotonicTime.LONG_AGO);
 
         assertThat(zones.isOutage()).isTrue();
     }

@@ -43,7 +43,7 @@ final class ChangeListReader {
     private final HistorySources sources;
     private final StoreHistory store;
     private final ChangeSelector selector;
-    private final Caller caller;
+    private final HistoryCaller caller;
     private final VisibleKeys keys;
     private final long limit;
     private final List<ApiObject> items = new ArrayList<>();
@@ -51,7 +51,7 @@ final class ChangeListReader {
     private long responseBytes;
 
     /// @param limit 0 for the default
-    ChangeListReader(HistorySources sources, ChangeSelector selector, long limit, Caller caller) {
+    ChangeListReader(HistorySources sources, ChangeSelector selector, long limit, HistoryCaller caller) {
         this.sources = sources;
         this.store = new StoreHistory(sources);
         this.selector = selector;

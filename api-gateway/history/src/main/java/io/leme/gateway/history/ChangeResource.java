@@ -75,7 +75,7 @@ final class ChangeResource implements Resource {
         }
         var selector = ChangeSelector.parse(options.fieldSelector());
         ObjectPage page =
-                new ChangeListReader(sources, selector, options.limit(), Caller.current())
+                new ChangeListReader(sources, selector, options.limit(), HistoryCaller.current())
                         .read(options.continueToken());
         return new ResourceList(
                 HistoryGroup.VERSION,
@@ -109,7 +109,7 @@ final class ChangeResource implements Resource {
     /// A change that the caller may not see is not found, because a refusal would have to name its
     /// object.
     private Visible find(String name) {
-        var rights = new ReadRights(Caller.current(), sources);
+        var rights = new ReadRights(HistoryCaller.current(), sources);
         var layout = new RegistryKeys(sources);
         return position(name)
                 .flatMap(position -> changeAt(position, layout))
@@ -166,7 +166,7 @@ final class ChangeResource implements Resource {
                         resource.definition().kind(),
                         new VisibleReferents(
                                 sources,
-                                new ReadRights(Caller.current(), sources),
+                                new ReadRights(HistoryCaller.current(), sources),
                                 found.revision() - 1))
                 .plan(
                         objectIn(resource.at(found.revision() - 1, () -> {}), name),

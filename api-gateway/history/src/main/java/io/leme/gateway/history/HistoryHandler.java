@@ -23,7 +23,7 @@ public record HistoryHandler(HistorySources sources, InstantSource clock, Handle
             return routes.handle(exchange);
         }
         exchange.audit().ifPresent(RequestAudit::omitResponse);
-        var caller = new Caller(exchange);
+        var caller = new HistoryCaller(exchange);
         return caller.around(() ->
                 asksForObjects(info)
                         ? new PastObjects(sources, clock, routes).handle(exchange, info, caller)

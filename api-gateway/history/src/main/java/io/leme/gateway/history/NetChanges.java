@@ -44,7 +44,7 @@ final class NetChanges {
 
     private final HistorySources sources;
     private final StoreHistory store;
-    private final Caller caller = Caller.current();
+    private final HistoryCaller caller = HistoryCaller.current();
     private final VisibleKeys keys;
     private final long from;
     private final long to;

@@ -42,7 +42,7 @@ record PastObjects(HistorySources sources, InstantSource clock, Handler routes) 
     private static final String UNREADABLE =
             "objects that can't be decrypted or decoded are left out";
 
-    Reply handle(Exchange exchange, RequestInfo.OfResource info, Caller caller) {
+    Reply handle(Exchange exchange, RequestInfo.OfResource info, HistoryCaller caller) {
         exchange.markServed();
         if (!exchange.request().method().equals("GET") || !info.verb().equals("get")) {
             throw RouteErrors.methodNotAllowed();

@@ -19,16 +19,16 @@ final class ReadRights {
 
     private static final GroupResource NAMESPACES = new GroupResource("", "namespaces");
 
-    private final Caller caller;
+    private final HistoryCaller caller;
     private final HistorySources sources;
     private final Map<String, Long> creations = new HashMap<>();
 
-    ReadRights(Caller caller, HistorySources sources) {
+    ReadRights(HistoryCaller caller, HistorySources sources) {
         this.caller = caller;
         this.sources = sources;
     }
 
-    Caller caller() {
+    HistoryCaller caller() {
         return caller;
     }
 

@@ -32,7 +32,7 @@ final class VisibleKeys {
     private final List<RegistryKeys.Prefix> selected;
     private final Set<GroupResource> selectedResources;
 
-    VisibleKeys(HistorySources sources, ObjectSelection selection, Caller caller) {
+    VisibleKeys(HistorySources sources, ObjectSelection selection, HistoryCaller caller) {
         this.sources = sources;
         this.layout = new RegistryKeys(sources);
         this.selection = selection;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.outbound.HttpUrl;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -56,7 +56,7 @@ public record RemoteResource(ResourceDefinition definition, RemoteClient client,
 
     /// Deletes in the background.
     @Override
-    public DeleteResult delete(
+    public DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         String uid =
                 options.preconditions()
@@ -64,7 +64,7 @@ public record RemoteResource(ResourceDefinition definition, RemoteClient client,
                         .map(each -> "&uid=" + HttpUrl.escaped(each, "-._*"))
                         .orElse("");
         send("DELETE", name.namespace(), segment(name.name()) + BACKGROUND + uid);
-        return new DeleteResult.Gone(
+        return new DeleteOutcome.Gone(
                 ApiStatus.success(
                         StatusDetails.of(definition.resource().groupResource(), name.name())));
     }

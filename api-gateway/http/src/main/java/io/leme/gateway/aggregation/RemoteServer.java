@@ -6,7 +6,7 @@ import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.gateway.telemetry.StateMetrics;
 import io.leme.machinery.backend.ServiceBackend;
 import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.io.IOException;
@@ -29,7 +29,7 @@ public final class RemoteServer implements AutoCloseable {
     /// Short, because a test may send the port of a simulated pod to a program at any time.
     private static final Duration WHILE_SIMULATED = Duration.ofSeconds(1);
 
-    private static final Backoff WHILE_MISSING = Backoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff WHILE_MISSING = ExponentialBackoff.upTo(Duration.ofSeconds(1));
     private static final int MAX_RESOURCE_LIST_BYTES = 1 << 20;
 
     /// How often a check asks for an address, so that one broken endpoint does not fail it.

@@ -64,14 +64,14 @@ final class ActiveRule {
     ///
     /// @param possible the faults that this step of the target can have. Its first one tells the
     ///   step from the others, which are counted and decided separately.
-    Optional<Fault> pick(FaultTarget target, List<FaultType> possible) {
+    Optional<InjectedFault> pick(FaultTarget target, List<FaultType> possible) {
         boolean concerned = isChaos() || possible.contains(spec.fault());
         return concerned && spec.match().selects(target)
                 ? draw(target, possible)
                 : Optional.empty();
     }
 
-    private synchronized Optional<Fault> draw(FaultTarget target, List<FaultType> possible) {
+    private synchronized Optional<InjectedFault> draw(FaultTarget target, List<FaultType> possible) {
         String step = possible.getFirst().text() + " ";
         Tally tally = tally(step + target.identity());
         long ordinal = ++tally.seen;
@@ -81,7 +81,7 @@ final class ActiveRule {
         double chance = random.nextDouble();
         if (!isChaos()) {
             return chance < spec.probability()
-                    ? Optional.of(new Fault(this, spec.fault(), spec.duration(), target, ordinal))
+                    ? Optional.of(new InjectedFault(this, spec.fault(), spec.duration(), target, ordinal))
                     : Optional.empty();
         }
         Optional<ChaosMix.Share> share =
@@ -92,7 +92,7 @@ final class ActiveRule {
         return share.map(each -> {
             long longest = each.longest().toMillis();
             Duration duration = Duration.ofMillis(random.nextLong(longest / 10, longest + 1));
-            return new Fault(this, each.fault(), duration, target, ordinal);
+            return new InjectedFault(this, each.fault(), duration, target, ordinal);
         });
     }
 

@@ -111,7 +111,7 @@ public record FaultInjector(
         }
     }
 
-    private static void delay(Fault fault) {
+    private static void delay(InjectedFault fault) {
         if (!fault.inject("delayed by " + fault.durationText())) {
             return;
         }

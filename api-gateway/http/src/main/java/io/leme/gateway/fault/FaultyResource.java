@@ -1,7 +1,7 @@
 package io.leme.gateway.fault;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.ObjectForm;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -58,7 +58,7 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
                 .orElseGet(() -> real.list(namespace, options));
     }
 
-    private static <T> Optional<T> first(List<Fault> faults, Function<Fault, Optional<T>> read) {
+    private static <T> Optional<T> first(List<InjectedFault> faults, Function<InjectedFault, Optional<T>> read) {
         return ofType(faults, FaultType.STALE_READ).stream()
                 .flatMap(fault -> read.apply(fault).stream())
                 .findFirst();
@@ -132,15 +132,15 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
     }
 
     @Override
-    public DeleteResult delete(
+    public DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
-        List<Fault> faults = begin(FaultType.TIMEOUT_AFTER_WRITE, FaultType.CONFLICT);
+        List<InjectedFault> faults = begin(FaultType.TIMEOUT_AFTER_WRITE, FaultType.CONFLICT);
         conflict(faults, name, _ -> options.preconditions().resourceVersion().orElse(""));
         return write(faults, options.dryRun(), () -> real.delete(context, name, options));
     }
 
     @Override
-    public DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
+    public DeleteOutcome deleteUnreadable(NamespacedName name, boolean dryRun) {
         return real.deleteUnreadable(name, dryRun);
     }
 
@@ -159,14 +159,14 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
     /// Picks the faults of the request, and injects those that any request can have.
     ///
     /// @param ofStored further faults, which need a stored resource
-    private List<Fault> begin(FaultType... ofStored) {
+    private List<InjectedFault> begin(FaultType... ofStored) {
         List<FaultType> possible =
                 new ArrayList<>(List.of(FaultType.TOO_MANY_REQUESTS, FaultType.INTERNAL_ERROR));
         if (ofStored.length > 0 && real.form().isPresent()) {
             possible.addAll(List.of(ofStored));
         }
-        List<Fault> faults = FaultRules.pick(rules.active(), target, possible);
-        for (Fault fault : faults) {
+        List<InjectedFault> faults = FaultRules.pick(rules.active(), target, possible);
+        for (InjectedFault fault : faults) {
             if (fault.type() == FaultType.TOO_MANY_REQUESTS) {
                 fault.fail(
                         "answered with 429",
@@ -180,12 +180,12 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
     }
 
     /// @param sent the object that the request would write, given the present one
-    private List<Fault> beginChange(
+    private List<InjectedFault> beginChange(
             NamespacedName name, UnaryOperator<ObjectNode> sent, boolean dryRun) {
-        List<Fault> faults =
+        List<InjectedFault> faults =
                 begin(FaultType.TIMEOUT_AFTER_WRITE, FaultType.CONFLICT, FaultType.LOST_LEASE);
         conflict(faults, name, present -> ObjectMeta.of(sent.apply(present)).resourceVersion());
-        for (Fault fault : dryRun ? List.<Fault>of() : ofType(faults, FaultType.LOST_LEASE)) {
+        for (InjectedFault fault : dryRun ? List.<InjectedFault>of() : ofType(faults, FaultType.LOST_LEASE)) {
             find(name)
                     .ifPresent(present ->
                             new LeaseTakeover(real, name, fault, rules.wallClock())
@@ -211,8 +211,8 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
     ///
     /// @param basis the version that the request names, given the present object; empty for none
     private void conflict(
-            List<Fault> faults, NamespacedName name, Function<ObjectNode, String> basis) {
-        for (Fault fault : ofType(faults, FaultType.CONFLICT)) {
+            List<InjectedFault> faults, NamespacedName name, Function<ObjectNode, String> basis) {
+        for (InjectedFault fault : ofType(faults, FaultType.CONFLICT)) {
             if (find(name)
                             .filter(present ->
                                     ObjectMeta.of(present)
@@ -227,7 +227,7 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
         }
     }
 
-    private static List<Fault> ofType(List<Fault> faults, FaultType type) {
+    private static List<InjectedFault> ofType(List<InjectedFault> faults, FaultType type) {
         return faults.stream().filter(fault -> fault.type() == type).toList();
     }
 
@@ -240,10 +240,10 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
         }
     }
 
-    private static <T> T write(List<Fault> faults, boolean dryRun, Supplier<T> verb) {
+    private static <T> T write(List<InjectedFault> faults, boolean dryRun, Supplier<T> verb) {
         T result = verb.get();
         if (!dryRun) {
-            for (Fault fault : ofType(faults, FaultType.TIMEOUT_AFTER_WRITE)) {
+            for (InjectedFault fault : ofType(faults, FaultType.TIMEOUT_AFTER_WRITE)) {
                 fault.fail(
                         "stored, and answered with 504",
                         ApiErrors.timeout("request did not complete within the allotted timeout"));

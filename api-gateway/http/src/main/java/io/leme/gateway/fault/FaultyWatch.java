@@ -37,7 +37,7 @@ final class FaultyWatch implements ObjectWatch {
     /// Since when events have been waiting. A lag counts from then, so that lags don't add up.
     private OptionalLong busySinceNanos = OptionalLong.empty();
 
-    private record Hold(WatchSignal.Changed event, Fault fault, CountDownLatch over) {}
+    private record Hold(WatchSignal.Changed event, InjectedFault fault, CountDownLatch over) {}
 
     FaultyWatch(ObjectWatch real, ListOptions options, FaultTarget request, FaultRules rules) {
         this.real = real;
@@ -94,7 +94,7 @@ final class FaultyWatch implements ObjectWatch {
         }
         List<ActiveRule> concerned =
                 inState ? active.stream().filter(rule -> !rule.isChaos()).toList() : active;
-        for (Fault fault : FaultRules.pick(concerned, request.of(event), POSSIBLE)) {
+        for (InjectedFault fault : FaultRules.pick(concerned, request.of(event), POSSIBLE)) {
             if (fault.inject(effect(fault))) {
                 return strike(event, fault);
             }
@@ -102,7 +102,7 @@ final class FaultyWatch implements ObjectWatch {
         return event;
     }
 
-    private static String effect(Fault fault) {
+    private static String effect(InjectedFault fault) {
         if (fault.type() == FaultType.WATCH_BREAK) {
             return "the watch ended before it";
         }
@@ -112,7 +112,7 @@ final class FaultyWatch implements ObjectWatch {
                 : held + ", then the watch ended with 410 in its place";
     }
 
-    private @Nullable WatchSignal strike(WatchSignal.Changed event, Fault fault) {
+    private @Nullable WatchSignal strike(WatchSignal.Changed event, InjectedFault fault) {
         if (fault.type() == FaultType.WATCH_BREAK) {
             return end(new WatchSignal.Ended());
         }
@@ -143,7 +143,7 @@ final class FaultyWatch implements ObjectWatch {
 
     private WatchSignal release(Hold held) {
         hold = null;
-        Fault fault = held.fault();
+        InjectedFault fault = held.fault();
         if (closed) {
             return end(new WatchSignal.Ended());
         }

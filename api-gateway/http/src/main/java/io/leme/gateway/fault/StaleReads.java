@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
 ///
 /// It is found by lists at earlier revisions. Each method returns empty if the read is not stale,
 /// because there is no such state, or because the fault must not happen.
-record StaleReads(Resource resource, Fault fault) {
+record StaleReads(Resource resource, InjectedFault fault) {
     /// The search for a deletion reads every revision until it has listed this many objects. Then
     /// it doubles its steps, and so can miss a short-lived object.
     private static final int FULL_SEARCH_OBJECTS = 2048;

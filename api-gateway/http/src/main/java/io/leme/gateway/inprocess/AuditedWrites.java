@@ -3,7 +3,7 @@ package io.leme.gateway.inprocess;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.audit.AuditedObject;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -92,7 +92,7 @@ public record AuditedWrites(Resource resource, AuditTrail trail) implements Reso
     }
 
     @Override
-    public DeleteResult delete(
+    public DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         var call = call(context, "delete", name, "", options.dryRun());
         return call.record(

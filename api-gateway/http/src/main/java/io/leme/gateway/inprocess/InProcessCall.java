@@ -8,7 +8,7 @@ import io.leme.gateway.audit.AuditedObject;
 import io.leme.gateway.audit.AuditedRequest;
 import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.http.resource.ListDocument;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.WriteAuthor;
@@ -122,8 +122,8 @@ record InProcessCall(
         switch (result) {
             case ApiObject object -> respondWith(audit, object);
             case Resource.Written written -> respondWith(audit, written.object());
-            case DeleteResult.LastState(ApiObject object) -> respondWith(audit, object);
-            case DeleteResult.Gone(ApiStatus status) -> audit.setResponseObject(status.toJson());
+            case DeleteOutcome.LastState(ApiObject object) -> respondWith(audit, object);
+            case DeleteOutcome.Gone(ApiStatus status) -> audit.setResponseObject(status.toJson());
             case ObjectNode tree -> audit.setResponseObject(tree);
             case ResourceList list -> audit.setResponseList(list.items(), out -> write(list, out));
             default -> throw new IllegalArgumentException("no response: " + result.getClass());

@@ -6,7 +6,7 @@ import io.leme.gateway.audit.AuditedObject;
 import io.leme.gateway.audit.RequestAudit;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.http.filter.AuthorizationFilter;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -173,10 +173,10 @@ final class InProcessTransport implements ApiTransport {
         }
     }
 
-    private static ObjectNode body(DeleteResult result) {
+    private static ObjectNode body(DeleteOutcome result) {
         return switch (result) {
-            case DeleteResult.Gone(ApiStatus status) -> status.toJson();
-            case DeleteResult.LastState(ApiObject object) -> object.tree();
+            case DeleteOutcome.Gone(ApiStatus status) -> status.toJson();
+            case DeleteOutcome.LastState(ApiObject object) -> object.tree();
         };
     }
 

@@ -64,11 +64,11 @@ class StaleReadsTest {
         };
     }
 
-    private static Fault staleRead() {
+    private static InjectedFault staleRead() {
         JsonNode spec = FaultyApi.parse("{\"fault\": \"StaleRead\"}");
         var rule = new ActiveRule("r", FaultSpec.parse(new StrictField("spec", spec, _ -> {})));
         var target =
                 new FaultTarget(User.ANONYMOUS, "list", MAPS, "", "", "", "", Optional.empty());
-        return new Fault(rule, FaultType.STALE_READ, Duration.ZERO, target, 1);
+        return new InjectedFault(rule, FaultType.STALE_READ, Duration.ZERO, target, 1);
     }
 }

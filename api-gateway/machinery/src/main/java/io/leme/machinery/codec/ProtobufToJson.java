@@ -102,7 +102,7 @@ final class ProtobufToJson {
                 unknown =
                         keep(tag, field, unknown == null ? UnknownFieldSet.newBuilder() : unknown);
             } else {
-                Tags.skip(in, tag);
+                ProtobufTags.skip(in, tag);
             }
         }
         ObjectNode object = inOrder(fields, values);
@@ -139,7 +139,7 @@ final class ProtobufToJson {
                     "wrong wire type of " + known.value.getFullName());
         }
         if (!unknown.mergeFieldFrom(tag, in)) {
-            throw Tags.strayEndOfGroup();
+            throw ProtobufTags.strayEndOfGroup();
         }
         significant++;
         return unknown;
@@ -197,10 +197,10 @@ final class ProtobufToJson {
         JsonNode value = null;
         int outer = enter();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (tag == Tags.of(1, DELIMITED)) {
+            if (tag == ProtobufTags.of(1, DELIMITED)) {
                 key = in.readString();
-            } else if (tag != Tags.of(2, field.valueWireType)) {
-                Tags.skip(in, tag);
+            } else if (tag != ProtobufTags.of(2, field.valueWireType)) {
+                ProtobufTags.skip(in, tag);
             } else if (value != null && field.isMessage) {
                 throw new SplitMessageException();
             } else {
@@ -293,11 +293,11 @@ final class ProtobufToJson {
     private ArrayNode wrappedTexts() throws IOException {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (tag == Tags.of(1, DELIMITED)) {
+            if (tag == ProtobufTags.of(1, DELIMITED)) {
                 charge(TreeMeter.VALUE_BYTES);
                 list.add(counted(true, TextNode.valueOf(in.readString())));
             } else {
-                Tags.skip(in, tag);
+                ProtobufTags.skip(in, tag);
             }
         }
         return list;

@@ -32,14 +32,14 @@ record ScalarMessage(long first, int second, @Nullable ByteString bytes) {
         int second = 0;
         ByteString bytes = null;
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            if (tag == Tags.of(bytesField, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+            if (tag == ProtobufTags.of(bytesField, WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
                 bytes = in.readBytes();
-            } else if (tag == Tags.of(1, WireFormat.WIRETYPE_VARINT)) {
+            } else if (tag == ProtobufTags.of(1, WireFormat.WIRETYPE_VARINT)) {
                 first = in.readInt64();
-            } else if (tag == Tags.of(2, WireFormat.WIRETYPE_VARINT)) {
+            } else if (tag == ProtobufTags.of(2, WireFormat.WIRETYPE_VARINT)) {
                 second = in.readInt32();
             } else {
-                Tags.skip(in, tag);
+                ProtobufTags.skip(in, tag);
             }
         }
         return new ScalarMessage(first, second, bytes);

@@ -18,7 +18,7 @@ import org.slf4j.event.Level;
 /// Keys that wait to be processed, and the workers that process them. A key is in the queue at most
 /// once, which bounds the queue, and is never processed by two workers at once.
 ///
-/// A key that fails, or is not done, comes back after the pause of the [Backoff], until it
+/// A key that fails, or is not done, comes back after the pause of the [ExponentialBackoff], until it
 /// succeeds. A conflict comes back without a pause at first, because the next attempt reads a newer
 /// state.
 ///
@@ -43,7 +43,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     private static final int SLOW_WORKERS = 32;
 
     private final QueueThreads threads;
-    private final Backoff backoff;
+    private final ExponentialBackoff backoff;
     private final Processor<K> processor;
     private final KeyTimers<K> timers;
     private final QueueObserver observer;
@@ -103,7 +103,7 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
 
     /// @param workers how many keys are processed at once while none hangs
-    public WorkQueue(QueueThreads threads, int workers, Backoff backoff, Processor<K> processor) {
+    public WorkQueue(QueueThreads threads, int workers, ExponentialBackoff backoff, Processor<K> processor) {
         this.threads = threads;
         this.usual = new Lane(workers);
         this.slow = new Lane(SLOW_WORKERS);

@@ -53,7 +53,7 @@ class WorkGateTest {
                                 new WorkQueue<>(
                                         QueueThreads.virtual("test"),
                                         1,
-                                        Backoff.upTo(Duration.ofSeconds(1)),
+                                        ExponentialBackoff.upTo(Duration.ofSeconds(1)),
                                         ignoringConflicts))) {
             queue.add("a");
             begun.await();

@@ -2,7 +2,7 @@ package io.leme.gateway.kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,17 +32,17 @@ class DefaultPropagationTest extends EngineFixture {
                                 + (more == null ? "" : more)
                                 + "}}}}");
 
-        DeleteResult first = GatewayWrites.delete(owners, owner.name());
+        DeleteOutcome first = GatewayWrites.delete(owners, owner.name());
 
         if (orphans) {
             assertThat(first)
                     .isInstanceOfSatisfying(
-                            DeleteResult.LastState.class,
+                            DeleteOutcome.LastState.class,
                             left ->
                                     assertThat(left.object().meta().finalizers())
                                             .containsExactly("orphan"));
         } else {
-            assertThat(first).isInstanceOf(DeleteResult.Gone.class);
+            assertThat(first).isInstanceOf(DeleteOutcome.Gone.class);
         }
     }
 }

@@ -3,7 +3,7 @@ package io.leme.gateway.kind;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
@@ -165,11 +165,11 @@ class EngineTest extends EngineFixture {
                                 created.name(),
                                 new ApiDeleteOptions(
                                         false, "other", "", Optional.empty(), Optional.empty())));
-        DeleteResult deleted = GatewayWrites.delete(configMaps, created.name());
+        DeleteOutcome deleted = GatewayWrites.delete(configMaps, created.name());
 
         assertThat(deleted)
                 .isInstanceOfSatisfying(
-                        DeleteResult.Gone.class,
+                        DeleteOutcome.Gone.class,
                         gone -> {
                             assertThat(gone.status().details().uid())
                                     .isEqualTo(created.meta().uid());
@@ -185,11 +185,11 @@ class EngineTest extends EngineFixture {
     void anObjectWithFinalizersGoesWithItsLastOne() {
         ApiObject created = create(configMaps, "{'metadata':{'name':'a','finalizers':['x.io/y']}}");
 
-        DeleteResult waiting = GatewayWrites.delete(configMaps, created.name());
+        DeleteOutcome waiting = GatewayWrites.delete(configMaps, created.name());
 
         assertThat(waiting)
                 .isInstanceOfSatisfying(
-                        DeleteResult.LastState.class,
+                        DeleteOutcome.LastState.class,
                         state -> assertThat(state.object().meta().isTerminating()).isTrue());
         assertRefused(
                 422,

@@ -3,7 +3,7 @@ package io.leme.gateway.kind;
 import static io.leme.gateway.registry.RequestContext.GATEWAY;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
@@ -42,17 +42,17 @@ public final class GatewayWrites {
         return patch(resource, name, subresource, ObjectPatch.editing(change));
     }
 
-    public static DeleteResult delete(Resource resource, NamespacedName name) {
+    public static DeleteOutcome delete(Resource resource, NamespacedName name) {
         return resource.delete(GATEWAY, name, ApiDeleteOptions.DEFAULT);
     }
 
-    public static DeleteResult delete(
+    public static DeleteOutcome delete(
             Resource resource, NamespacedName name, PropagationPolicy policy) {
         var options = new ApiDeleteOptions(false, "", "", Optional.empty(), Optional.of(policy));
         return resource.delete(GATEWAY, name, options);
     }
 
-    public static DeleteResult deleteWithGrace(
+    public static DeleteOutcome deleteWithGrace(
             Resource resource, NamespacedName name, long seconds) {
         var options = new ApiDeleteOptions(false, "", "", Optional.of(seconds), Optional.empty());
         return resource.delete(GATEWAY, name, options);

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
@@ -44,7 +44,7 @@ class TableKindsTest extends EngineFixture {
     void aPodThatRunsIsGivenTimeAndOneThatDoesNotGoesAtOnce() {
         ApiObject running = create(pods, POD.formatted("'nodeName':'n',"));
 
-        assertThat(delete(running, Optional.empty())).isInstanceOf(DeleteResult.LastState.class);
+        assertThat(delete(running, Optional.empty())).isInstanceOf(DeleteOutcome.LastState.class);
         ObjectNode marked = pods.get(running.name(), "").tree();
         assertThat(marked.at("/metadata/deletionGracePeriodSeconds").asInt()).isEqualTo(30);
         assertThat(marked.at("/metadata/deletionTimestamp").asText())
@@ -411,7 +411,7 @@ class TableKindsTest extends EngineFixture {
         GatewayWrites.update(resource, object.name(), "status", wanted);
     }
 
-    private DeleteResult delete(ApiObject pod, Optional<Long> grace) {
+    private DeleteOutcome delete(ApiObject pod, Optional<Long> grace) {
         return pods.delete(
                 RequestContext.GATEWAY,
                 pod.name(),

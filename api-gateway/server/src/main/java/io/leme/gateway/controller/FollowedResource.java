@@ -1,6 +1,6 @@
 package io.leme.gateway.controller;
 
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -56,7 +56,7 @@ public final class FollowedResource implements Resource {
     }
 
     @Override
-    public DeleteResult delete(
+    public DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         return latest.delete(context, name, options);
     }

@@ -15,7 +15,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -41,7 +41,7 @@ public final class LocalApiServices implements AutoCloseable {
     private static final String MANAGED = "kube-aggregator.kubernetes.io/automanaged";
     private static final String WHILE_SERVED = "true";
 
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(1));
 
     private final IdempotentCreator ensuring;
     private final List<GroupVersion> builtIn;

@@ -9,7 +9,7 @@ import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -36,7 +36,7 @@ public final class NamespaceController implements AutoCloseable {
 
     static final int DELETION_THREADS = 4;
 
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(5));
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
     private final Duration deletionDelay;
     private final InstantSource clock;

@@ -14,7 +14,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.view.PodPhase;
 import io.leme.machinery.view.PodView;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -84,7 +84,7 @@ public final class ResourceQuotaController implements AutoCloseable {
                 new WorkQueue<>(
                         QueueThreads.platform("quota-visits"),
                         WORKERS,
-                        Backoff.upTo(RETRY_DELAY),
+                        ExponentialBackoff.upTo(RETRY_DELAY),
                         this::recalculate);
     }
 

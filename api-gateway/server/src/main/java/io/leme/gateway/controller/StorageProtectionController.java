@@ -17,7 +17,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.PodView;
 import io.leme.machinery.view.VolumePhase;
 import io.leme.machinery.view.VolumeView;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 /// Threads. One follows each protected kind; workers write. The controllers of
 /// kube-controller-manager may do the same beside them.
 public final class StorageProtectionController implements AutoCloseable {
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(1));
     private static final int WORKERS = 2;
 
     private final WorkQueue<ProtectedObject> queue;

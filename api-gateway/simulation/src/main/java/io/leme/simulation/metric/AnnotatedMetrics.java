@@ -6,7 +6,7 @@ import io.leme.controllers.autoscaling.MetricServers;
 import io.leme.controllers.autoscaling.MetricSource;
 import io.leme.controllers.autoscaling.MetricUnavailableException;
 import io.leme.controllers.autoscaling.MetricUnavailableException.NoServerException;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
@@ -47,7 +47,7 @@ public final class AnnotatedMetrics implements MetricSource {
         }
     }
 
-    private static List<KubeObject> scalers(Informer autoscalers, Change change) {
+    private static List<KubeObject> scalers(Informer autoscalers, InformerEvent change) {
         if (!affectsAnnotations(change)) {
             return List.of();
         }
@@ -57,14 +57,14 @@ public final class AnnotatedMetrics implements MetricSource {
                 .toList();
     }
 
-    private static List<KubeObject> readers(Informer autoscalers, Change change) {
+    private static List<KubeObject> readers(Informer autoscalers, InformerEvent change) {
         KubeObject object = change.object();
         return affectsAnnotations(change) && change.anyState(MetricAnnotation::isOn)
                 ? autoscalers.in(object.namespace().isEmpty() ? object.name() : object.namespace())
                 : List.of();
     }
 
-    private static boolean affectsAnnotations(Change change) {
+    private static boolean affectsAnnotations(InformerEvent change) {
         return change.affects(object -> object.metadata().path("annotations"));
     }
 

@@ -35,8 +35,8 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
     /// terminating but still serve.
     ///
     /// @param portName empty for the port without a name
-    List<Backend> of(NamespacedName service, String portName) {
-        List<Backend> ready =
+    List<PodBackend> of(NamespacedName service, String portName) {
+        List<PodBackend> ready =
                 select(service, portName, state -> state.path("ready").asBoolean(true));
         return ready.isEmpty()
                 ? select(
@@ -48,12 +48,12 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
                 : ready;
     }
 
-    private List<Backend> select(
+    private List<PodBackend> select(
             NamespacedName service, String portName, Predicate<JsonNode> conditions) {
-        Set<Backend> found =
+        Set<PodBackend> found =
                 new TreeSet<>(
-                        Comparator.comparing((Backend each) -> each.pod().toString())
-                                .thenComparingInt(Backend::port));
+                        Comparator.comparing((PodBackend each) -> each.pod().toString())
+                                .thenComparingInt(PodBackend::port));
         for (KubeObject slice : slices.indexed(ObjectIndex.SERVICE, service.path())) {
             port(slice, portName)
                     .ifPresent(port ->
@@ -62,7 +62,7 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
                                             conditions.test(endpoint.path("conditions")))
                                     .flatMap(endpoint -> podOf(endpoint).stream())
                                     .forEach(pod ->
-                                            found.add(new Backend(pod.key(), pod.uid(), port))));
+                                            found.add(new PodBackend(pod.key(), pod.uid(), port))));
         }
         return List.copyOf(found);
     }
@@ -102,7 +102,7 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
     }
 
     /// The pod of a backend; empty if it has ended, or if its node is silent.
-    Optional<KubeObject> reach(Backend backend) {
+    Optional<KubeObject> reach(PodBackend backend) {
         return pods.get(backend.pod())
                 .filter(pod -> pod.uid().equals(backend.uid()) && !pod.asPod().isTerminal())
                 .filter(pod -> simulatedNode(pod).filter(node -> !isSilent(node)).isPresent());

@@ -104,7 +104,7 @@ final class ProxiedPort {
 
     private void accept(Entrance entrance, Socket client) {
         InetAddress source = client.getInetAddress();
-        Optional<Backend> backend =
+        Optional<PodBackend> backend =
                 admits(entrance, source)
                         ? backends.next(source, dependencies.clock().instant())
                         : Optional.empty();
@@ -142,14 +142,14 @@ final class ProxiedPort {
         /// The one that was used last is at the end.
         private final SequencedMap<InetAddress, Session> sessions = new LinkedHashMap<>();
 
-        private List<Backend> backends = List.of();
+        private List<PodBackend> backends = List.of();
         private Duration affinity = Duration.ZERO;
         private int turn;
 
-        private record Session(Backend backend, Instant lastUse) {}
+        private record Session(PodBackend backend, Instant lastUse) {}
 
         /// @param timeout of the session affinity; zero for none
-        synchronized void update(List<Backend> current, Duration timeout) {
+        synchronized void update(List<PodBackend> current, Duration timeout) {
             backends = current;
             affinity = timeout;
             sessions.values()
@@ -161,12 +161,12 @@ final class ProxiedPort {
         }
 
         /// @param now cluster time
-        synchronized Optional<Backend> next(InetAddress client, Instant now) {
+        synchronized Optional<PodBackend> next(InetAddress client, Instant now) {
             if (backends.isEmpty()) {
                 return Optional.empty();
             }
             Session session = sessions.get(client);
-            Backend backend =
+            PodBackend backend =
                     session != null && now.isBefore(session.lastUse().plus(affinity))
                             ? session.backend()
                             : inTurn();
@@ -179,7 +179,7 @@ final class ProxiedPort {
             return Optional.of(backend);
         }
 
-        private Backend inTurn() {
+        private PodBackend inTurn() {
             turn %= backends.size();
             return backends.get(turn++);
         }

@@ -25,7 +25,7 @@ final class ProxyConnection {
 
     private final Socket client;
     private final NamespacedName service;
-    private final Backend backend;
+    private final PodBackend backend;
     private final Timers clock;
 
     /// Connected only if the port is a program.
@@ -33,7 +33,7 @@ final class ProxyConnection {
 
     private volatile MonotonicTime lastRead;
 
-    ProxyConnection(Socket client, NamespacedName service, Backend backend, Timers clock) {
+    ProxyConnection(Socket client, NamespacedName service, PodBackend backend, Timers clock) {
         this.client = client;
         this.service = service;
         this.backend = backend;
@@ -45,7 +45,7 @@ final class ProxyConnection {
         return service;
     }
 
-    Backend backend() {
+    PodBackend backend() {
         return backend;
     }
 

@@ -40,7 +40,7 @@ final class ProxyConnections implements AutoCloseable {
     }
 
     /// Serves a client in the background, or resets its connection.
-    void serve(Socket client, NamespacedName service, Backend backend) {
+    void serve(Socket client, NamespacedName service, PodBackend backend) {
         var connection = new ProxyConnection(client, service, backend, clock);
         if (!add(connection)) {
             connection.abort();

@@ -1,7 +1,7 @@
 package io.leme.simulation.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
@@ -95,23 +95,23 @@ public final class ServiceProxy {
                         || service.asService().is(ServiceType.LOAD_BALANCER));
     }
 
-    private void onSlice(Change change) {
+    private void onSlice(InformerEvent change) {
         change.states()
                 .forEach(slice -> ObjectIndex.serviceOf(slice).ifPresent(this::enqueueIfProxied));
     }
 
     /// A slice that a user writes does not change with the pods at its addresses.
-    private void onPod(Change change) {
+    private void onPod(InformerEvent change) {
         if (proxied.isEmpty()) {
             return;
         }
         KubeObject pod = change.object();
-        boolean ended = change instanceof Change.Deleted || pod.asPod().isTerminal();
+        boolean ended = change instanceof InformerEvent.Deleted || pod.asPod().isTerminal();
         if (ended) {
             dependencies.connections().abortIf(each -> each.backend().uid().equals(pod.uid()));
         }
         if (ended
-                || change instanceof Change.Added
+                || change instanceof InformerEvent.Added
                 || change.anyState(state -> !state.status().has("podIP"))) {
             pods.servicesAt(pod).forEach(this::enqueueIfProxied);
         }

@@ -3,7 +3,7 @@ package io.leme.simulation.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.ipam.PodRanges;
@@ -66,13 +66,13 @@ record NodeStatusController(
         }
     }
 
-    private void warnOfNewProblems(Change change) {
+    private void warnOfNewProblems(InformerEvent change) {
         KubeObject node = change.object();
         List<String> known =
                 switch (change) {
-                    case Change.Added _ -> List.of();
-                    case Change.Updated(KubeObject before, _) -> problems(before);
-                    case Change.Deleted _ -> problems(node);
+                    case InformerEvent.Added _ -> List.of();
+                    case InformerEvent.Updated(KubeObject before, _) -> problems(before);
+                    case InformerEvent.Deleted _ -> problems(node);
                 };
         for (String problem : problems(node)) {
             if (!known.contains(problem)) {

@@ -1,7 +1,7 @@
 package io.leme.simulation.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
@@ -263,7 +263,7 @@ final class PodWorkers {
                 && (pod.asPod().is(PodPhase.PENDING) || pod.status().findValue("waiting") != null);
     }
 
-    private void onPod(Change change) {
+    private void onPod(InformerEvent change) {
         String node = change.object().asPod().nodeName();
         if (!node.isEmpty()) {
             controller.enqueue(change.object().key());
@@ -271,16 +271,16 @@ final class PodWorkers {
         }
     }
 
-    private void onNode(Change change) {
+    private void onNode(InformerEvent change) {
         if (change.affects(PodWorkers::forPods)) {
             enqueue(ObjectIndex.NODE_NAME, change.object().name());
         }
     }
 
     /// @param change of a namespace, or of an object that pods in its namespace may refer to
-    private void onReference(Change change) {
+    private void onReference(InformerEvent change) {
         KubeObject object = change.object();
-        if (!(change instanceof Change.Deleted)) {
+        if (!(change instanceof InformerEvent.Deleted)) {
             enqueue(STARTING, object.namespace().isEmpty() ? object.name() : object.namespace());
         }
     }

@@ -209,7 +209,7 @@ class ServiceProxyTest extends ProxyFixture {
                                     connections.serve(
                                             client,
                                             pod.key(),
-                                            new Backend(pod.key(), pod.uid(), 1)));
+                                            new PodBackend(pod.key(), pod.uid(), 1)));
             var port = new InetSocketAddress(LOCALHOST, listener.getLocalPort());
             try (Socket active = connect(port);
                     Socket idle = connect(port)) {

@@ -14,7 +14,7 @@ import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -145,7 +145,7 @@ final class Reflector implements AutoCloseable {
     }
 
     private void run() {
-        var backoff = new Backoff(settings.shortestPause(), settings.longestPause());
+        var backoff = new ExponentialBackoff(settings.shortestPause(), settings.longestPause());
         int attempts = 1;
         while (!closed) {
             try {
@@ -223,7 +223,7 @@ final class Reflector implements AutoCloseable {
     /// Waits for a store that is overloaded or unavailable, because a new list would cost it far
     /// more.
     private void prepare(List<WatchSignal.Changed> changes) throws InterruptedException {
-        var backoff = new Backoff(settings.shortestPause(), settings.longestPause());
+        var backoff = new ExponentialBackoff(settings.shortestPause(), settings.longestPause());
         for (int attempt = 1; ; attempt++) {
             try {
                 state.objects().prepare(changes);
@@ -239,7 +239,7 @@ final class Reflector implements AutoCloseable {
     }
 
     private void applyChanges(ObjectWatch open) throws InterruptedException {
-        var signals = new RevisionReader(open);
+        var signals = new WatchRevisions(open);
         while (!closed && !mayHeal()) {
             switch (signals.next()) {
                 case WatchSignal.Changed first -> apply(signals.revisionOf(first));

@@ -70,7 +70,7 @@ final class WatchCacheInterleavingTest {
         private final WatchQuery query = Values.query();
         private final BufferedWatch feed =
                 BufferedWatch.open(query, (_, _) -> "", List.of(), 1, () -> 0);
-        private final RevisionReader signals = new RevisionReader(feed);
+        private final WatchRevisions signals = new WatchRevisions(feed);
         private final WatchCache cache =
                 new CacheMemory(new MemoryBudget(12 << 20, System::nanoTime), () -> 0)
                         .open(Values.type(), CacheSettings.STANDARD, Values.store());

@@ -18,7 +18,7 @@ public final class DistributedLock {
     /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost, or the
     ///   key of this caller is deleted
     public LockHold acquire() throws InterruptedException {
-        return acquire(WaitLimit.NO_TIMEOUT).orElseThrow();
+        return acquire(WaitDeadline.NO_TIMEOUT).orElseThrow();
     }
 
     /// Waits for the lock for a limited time, with a duration of 0 not at all. If the store is

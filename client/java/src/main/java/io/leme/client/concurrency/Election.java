@@ -23,7 +23,7 @@ public final class Election {
     /// @throws io.leme.client.error.StoreException `LEASE_NOT_FOUND` if the session is lost, or the
     ///   key of this caller is deleted
     public Leadership campaign(ByteSequence value) throws InterruptedException {
-        Place place = queue.enter(value, WaitLimit.NO_TIMEOUT).orElseThrow();
+        Place place = queue.enter(value, WaitDeadline.NO_TIMEOUT).orElseThrow();
         return new Leadership(queue, place);
     }
 

@@ -107,13 +107,13 @@ record KeyQueue(Session session, String name) {
     /// @return empty if that took longer than the timeout
     /// @throws StoreException `LEASE_NOT_FOUND` if the session is lost or the key is deleted
     Optional<Place> enter(ByteSequence value, Duration timeout) throws InterruptedException {
-        WaitLimit turn = WaitLimit.after(timeout);
-        WaitLimit requests = turn.plus(session.client().requestTimeout());
+        WaitDeadline turn = WaitDeadline.after(timeout);
+        WaitDeadline requests = turn.plus(session.client().requestTimeout());
         session.requireNotLost();
         ByteSequence key = session.keys().next(name);
         Loss loss = session.loss().newPart();
         boolean first = false;
-        WaitLimit cleanUp = turn;
+        WaitDeadline cleanUp = turn;
         try {
             Place place = new Place(key, join(key, value, turn), loss);
             first = awaitTurn(place, reportDeletion(place), turn, requests);
@@ -128,7 +128,7 @@ record KeyQueue(Session session, String name) {
     }
 
     /// @return the revision at which the key was created
-    private long join(ByteSequence key, ByteSequence value, WaitLimit deadline) {
+    private long join(ByteSequence key, ByteSequence value, WaitDeadline deadline) {
         PutOptions options = PutOptions.standard().withLease(session.lease());
         Txn create =
                 Txn.when(Compare.absent(key))
@@ -166,7 +166,7 @@ record KeyQueue(Session session, String name) {
     ///
     /// @return false if the time for that is over
     private boolean awaitTurn(
-            Place place, CompletableFuture<Void> deleted, WaitLimit turn, WaitLimit requests)
+            Place place, CompletableFuture<Void> deleted, WaitDeadline turn, WaitDeadline requests)
             throws InterruptedException {
         while (true) {
             if (Thread.interrupted()) {
@@ -194,7 +194,7 @@ record KeyQueue(Session session, String name) {
     /// The newest of the older keys.
     ///
     /// @throws StoreException `LEASE_NOT_FOUND` if the place is lost
-    private Optional<KeyValue> predecessor(Place place, WaitLimit deadline)
+    private Optional<KeyValue> predecessor(Place place, WaitDeadline deadline)
             throws InterruptedException {
         return first(
                 Sort.descending(Sort.Field.CREATE_REVISION),
@@ -214,7 +214,7 @@ record KeyQueue(Session session, String name) {
     /// owner's.
     void leave(Place place) {
         place.loss().reportAndWait();
-        WaitLimit.after(session.client().requestTimeout())
+        WaitDeadline.after(session.client().requestTimeout())
                 .awaitQuietly(session.keys().release(place.key()));
     }
 
@@ -224,7 +224,7 @@ record KeyQueue(Session session, String name) {
 
     /// Sends the creation of a key again if its response was lost. It may be applied twice, because
     /// no other caller uses the key. An interrupt does not stop it, so that its outcome is known.
-    private TxnResult repeated(ByteSequence key, Txn create, WaitLimit deadline) {
+    private TxnResult repeated(ByteSequence key, Txn create, WaitDeadline deadline) {
         boolean interrupted = false;
         try {
             for (int attempt = 1; ; attempt++) {

@@ -56,7 +56,7 @@ final class Loss {
     void reportAndWait() {
         List<CompletableFuture<?>> callbacks = new ArrayList<>();
         tell(callbacks);
-        callbacks.forEach(WaitLimit.after(CALLBACK_WAIT)::awaitQuietly);
+        callbacks.forEach(WaitDeadline.after(CALLBACK_WAIT)::awaitQuietly);
     }
 
     private void tell(List<CompletableFuture<?>> callbacks) {

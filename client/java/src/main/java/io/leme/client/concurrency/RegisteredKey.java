@@ -52,7 +52,7 @@ public final class RegisteredKey implements AutoCloseable {
         }
         registered = false;
         try (KeyEnd end = new KeyEnd(session.client(), key, kv -> true)) {
-            WaitLimit.after(WaitLimit.NO_TIMEOUT)
+            WaitDeadline.after(WaitDeadline.NO_TIMEOUT)
                     .await(CompletableFuture.anyOf(end.seen(), session.loss().happened()));
         }
     }

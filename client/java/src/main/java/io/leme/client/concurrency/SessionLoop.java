@@ -81,7 +81,7 @@ final class SessionLoop {
         closed = true;
         thread.interrupt();
         if (!thread.equals(Thread.currentThread())) {
-            WaitLimit.after(client.requestTimeout()).awaitQuietly(ended);
+            WaitDeadline.after(client.requestTimeout()).awaitQuietly(ended);
         }
     }
 }

@@ -30,7 +30,7 @@ public sealed interface AuthChange extends Command {
     record DeleteRole(String name) implements AuthChange {}
 
     /// Replaces the role's permission for exactly the same range, if there is one.
-    record GrantPermission(String role, Permission permission) implements AuthChange {}
+    record GrantPermission(String role, RolePermission permission) implements AuthChange {}
 
     record RevokePermission(String role, KeyInterval range) implements AuthChange {}
 }

@@ -11,9 +11,9 @@ import java.util.List;
 /// @param sequence identifies the envelope on that member; unique for each start of its process
 /// @param timeMillis the time at which the origin has proposed it, since 1970; [#NO_TIME] as long
 ///   as the state has no format with stamps
-/// @param authors one for each command; all [Author#NONE] without a time
+/// @param authors one for each command; all [CommandAuthor#NONE] without a time
 public record Envelope(
-        long origin, long sequence, long timeMillis, List<Command> commands, List<Author> authors) {
+        long origin, long sequence, long timeMillis, List<Command> commands, List<CommandAuthor> authors) {
     public static final long NO_TIME = 0;
 
     /// Of a member that does not know the cluster's time yet. It leaves that of the state as it is.
@@ -27,7 +27,7 @@ public record Envelope(
                     "%d commands with %d authors at time %d"
                             .formatted(commands.size(), authors.size(), timeMillis));
         }
-        if (timeMillis == NO_TIME && !authors.stream().allMatch(Author::isNone)) {
+        if (timeMillis == NO_TIME && !authors.stream().allMatch(CommandAuthor::isNone)) {
             throw new IllegalArgumentException("authors without a time");
         }
     }
@@ -39,7 +39,7 @@ public record Envelope(
                 sequence,
                 NO_TIME,
                 commands,
-                Collections.nCopies(commands.size(), Author.NONE));
+                Collections.nCopies(commands.size(), CommandAuthor.NONE));
     }
 
     /// The time of a log entry, which all its revisions get: the latest time of its envelopes, but

@@ -15,8 +15,8 @@ public record Fence(long id) {
                 (MARK << MARK_SHIFT) | ((random >>> (Long.SIZE - MARK_SHIFT)) & ~ATTEMPT_MASK));
     }
 
-    public static boolean isFence(Alarm alarm) {
-        return alarm.kind() == Alarm.Kind.CORRUPT && alarm.member() >>> MARK_SHIFT == MARK;
+    public static boolean isFence(MemberAlarm alarm) {
+        return alarm.kind() == MemberAlarm.Kind.CORRUPT && alarm.member() >>> MARK_SHIFT == MARK;
     }
 
     public Fence next() {
@@ -27,16 +27,16 @@ public record Fence(long id) {
         return (id & ATTEMPT_MASK) == 0;
     }
 
-    public Alarm alarm() {
-        return new Alarm(id, Alarm.Kind.CORRUPT);
+    public MemberAlarm alarm() {
+        return new MemberAlarm(id, MemberAlarm.Kind.CORRUPT);
     }
 
-    public boolean isOfOtherFollower(Alarm alarm) {
+    public boolean isOfOtherFollower(MemberAlarm alarm) {
         return isFence(alarm) && (alarm.member() ^ id) > ATTEMPT_MASK;
     }
 
     /// Whether `alarm` is this fence, or that of an earlier attempt of the same standby.
-    public boolean covers(Alarm alarm) {
+    public boolean covers(MemberAlarm alarm) {
         return isFence(alarm) && alarm.member() >= (id & ~ATTEMPT_MASK) && alarm.member() <= id;
     }
 }

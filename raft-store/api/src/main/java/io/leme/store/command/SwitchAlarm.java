@@ -1,4 +1,4 @@
 package io.leme.store.command;
 
 /// Raises or ends an alarm, which may already be raised or ended.
-public record SwitchAlarm(Alarm alarm, boolean raised) implements Command {}
+public record SwitchAlarm(MemberAlarm alarm, boolean raised) implements Command {}

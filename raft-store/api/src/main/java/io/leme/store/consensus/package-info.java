@@ -1,5 +1,5 @@
 /// The interfaces of a replicated log, without naming an implementation: a log of opaque entries
-/// ([EntryLog]) that drives a state machine ([ReplicatedState]), its leader ([Leadership]) and
+/// ([EntryLog]) that drives a state machine ([ReplicatedState]), its leader ([LeaderView]) and
 /// members ([Membership]), linearizable reads ([ReadIndex]), and calls between members
 /// ([PeerCalls]).
 ///

@@ -11,14 +11,14 @@ final class FenceTest {
     /// Other clusters, of any release, recognize a fence by this id.
     @Test
     void theIdIsFrozen() {
-        assertThat(FIRST.alarm()).isEqualTo(new Alarm(0xfe9c_1234_5670_0001L, Alarm.Kind.CORRUPT));
+        assertThat(FIRST.alarm()).isEqualTo(new MemberAlarm(0xfe9c_1234_5670_0001L, MemberAlarm.Kind.CORRUPT));
         assertThat(FIRST.isInitial()).isFalse();
         assertThat(Fence.initial(-1).isInitial()).isTrue();
     }
 
     @Test
     void aLaterAttemptIsNotTakenForAnotherFollower() {
-        assertThat(List.of(FIRST.next().alarm(), new Alarm(-1, Alarm.Kind.CORRUPT)))
+        assertThat(List.of(FIRST.next().alarm(), new MemberAlarm(-1, MemberAlarm.Kind.CORRUPT)))
                 .noneMatch(FIRST::isOfOtherFollower);
         assertThat(List.of(Fence.initial(0).next().alarm(), Fence.initial(-1).next().alarm()))
                 .allMatch(FIRST::isOfOtherFollower);
@@ -34,8 +34,8 @@ final class FenceTest {
                                 second.next().alarm(),
                                 Fence.initial(0).next().alarm(),
                                 Fence.initial(-1).next().alarm(),
-                                new Alarm(FIRST.id(), Alarm.Kind.NO_SPACE),
-                                new Alarm(1, Alarm.Kind.CORRUPT)))
+                                new MemberAlarm(FIRST.id(), MemberAlarm.Kind.NO_SPACE),
+                                new MemberAlarm(1, MemberAlarm.Kind.CORRUPT)))
                 .noneMatch(second::covers);
     }
 }

@@ -2,11 +2,11 @@ package io.leme.store.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.FollowState;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.storage.files.StateDirectory;
@@ -37,8 +37,8 @@ final class GoldenArchivesTest {
         try (var state = open(3);
                 ReadView view = state.open()) {
             long time = Instant.parse("2026-12-28T08:14:35.575Z").toEpochMilli();
-            Author alice = Author.of("", "alice", "kubectl", "", "", "");
-            assertThat(new Stamps(view).atTime(time)).contains(new Stamp(2, time, alice, 84));
+            CommandAuthor alice = CommandAuthor.of("", "alice", "kubectl", "", "", "");
+            assertThat(new Stamps(view).atTime(time)).contains(new RevisionStamp(2, time, alice, 84));
             assertThat(state.position().historyBytes()).isEqualTo(5_153);
             assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xd15a354f);
         }
@@ -49,7 +49,7 @@ final class GoldenArchivesTest {
     void anArchiveOfFormatFourHasItsCorrectedTimes() throws IOException {
         try (var state = open(4);
                 ReadView view = state.open()) {
-            assertThat(new Stamps(view).of(3).map(Stamp::timeMillis).map(Instant::ofEpochMilli))
+            assertThat(new Stamps(view).of(3).map(RevisionStamp::timeMillis).map(Instant::ofEpochMilli))
                     .contains(Instant.parse("2026-12-30T09:09:11.260Z"));
             assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xc024f21c);
         }

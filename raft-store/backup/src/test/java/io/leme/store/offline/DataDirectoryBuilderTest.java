@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.apply.StateRestore;
 import io.leme.store.apply.StateUnderTest;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Command;
 import io.leme.store.command.SwitchAlarm;
@@ -39,7 +39,7 @@ class DataDirectoryBuilderTest {
                                 origin(
                                         0,
                                         alice,
-                                        new SwitchAlarm(new Alarm(1, Alarm.Kind.NO_SPACE), true)),
+                                        new SwitchAlarm(new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE), true)),
                                 origin(0, alice, new AuthChange.AddRole("reader"))))
                 .doesNotHaveDuplicates();
     }

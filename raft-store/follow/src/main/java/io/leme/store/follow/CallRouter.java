@@ -4,7 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.base.StoreBudget;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
 import io.leme.store.config.FollowSettings;
@@ -207,10 +207,10 @@ final class CallRouter implements AutoCloseable {
         if (replica.settings.mode() != FollowSettings.Mode.FORWARDING) {
             throw new StoreErrorException(StoreError.FOLLOWER);
         }
-        List<Alarm> alarms = replica.parts.state().alarms();
+        List<MemberAlarm> alarms = replica.parts.state().alarms();
         if (!alarms.isEmpty()) {
             throw new StoreErrorException(
-                    alarms.getFirst().kind() == Alarm.Kind.NO_SPACE
+                    alarms.getFirst().kind() == MemberAlarm.Kind.NO_SPACE
                             ? StoreError.NO_SPACE
                             : StoreError.CORRUPT);
         }

@@ -7,7 +7,7 @@ import io.leme.store.command.FollowState.Phase;
 import io.leme.store.command.Result;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.config.InvalidSettingsException;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -95,7 +95,7 @@ public final class Follower implements AutoCloseable {
         DurableFiles.createDirectories(replica.directory());
         parts.leadership()
                 .addListener(
-                        new Leadership.Listener() {
+                        new LeaderView.Listener() {
                             @Override
                             public void leaderChanged(OptionalLong leader) {
                                 replica.changes.signal();

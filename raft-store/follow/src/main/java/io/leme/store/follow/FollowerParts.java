@@ -4,7 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.AuthoredProposer;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.ReadIndex;
 import java.util.List;
@@ -22,7 +22,7 @@ public record FollowerParts(
         Applier state,
         AuthoredProposer proposer,
         ReadIndex readIndex,
-        Leadership leadership,
+        LeaderView leadership,
         PeerCalls peers,
         Supplier<List<Long>> members,
         LongConsumer quota,

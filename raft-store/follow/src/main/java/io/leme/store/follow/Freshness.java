@@ -1,7 +1,7 @@
 package io.leme.store.follow;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.FollowState;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -58,13 +58,13 @@ final class Freshness {
     }
 
     /// The author for the next revisions, which were written after the copy was last current.
-    synchronized Author author() {
+    synchronized CommandAuthor author() {
         advance();
         if (currentNanos.isEmpty()) {
-            return Author.late(Long.MAX_VALUE);
+            return CommandAuthor.late(Long.MAX_VALUE);
         }
         Duration age = Duration.ofNanos(ticker.nanos() - currentNanos.getAsLong());
-        return age.compareTo(MAX_DELAY) > 0 ? Author.late(age.toMillis()) : Author.NONE;
+        return age.compareTo(MAX_DELAY) > 0 ? CommandAuthor.late(age.toMillis()) : CommandAuthor.NONE;
     }
 
     private void advance() {

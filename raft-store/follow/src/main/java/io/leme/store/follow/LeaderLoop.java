@@ -3,7 +3,7 @@ package io.leme.store.follow;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
@@ -188,7 +188,7 @@ final class LeaderLoop implements Runnable {
             FollowState state = replica.state();
             if (state.isCurrentCopy()
                     && replica.parts.state().alarms().stream()
-                            .anyMatch(alarm -> alarm.kind() == Alarm.Kind.NO_SPACE)
+                            .anyMatch(alarm -> alarm.kind() == MemberAlarm.Kind.NO_SPACE)
                     && new SourceIdentity(replica).mayBeSource(source)) {
                 // Nothing else can free space on a standby.
                 new MetadataPoller(replica, source, state.session()).compact(compactionLimit);
@@ -254,7 +254,7 @@ final class LeaderLoop implements Runnable {
                     && failures.values().stream()
                             .anyMatch(FollowException.Damaged.class::isInstance)) {
                 LOG.error("{}; raising a CORRUPT alarm", problem);
-                var alarm = new Alarm(replica.parts.leadership().self(), Alarm.Kind.CORRUPT);
+                var alarm = new MemberAlarm(replica.parts.leadership().self(), MemberAlarm.Kind.CORRUPT);
                 replica.propose(new SwitchAlarm(alarm, true));
             }
             replica.update(now ->
@@ -302,7 +302,7 @@ final class LeaderLoop implements Runnable {
     }
 
     void requireNoAlarm() {
-        for (Alarm alarm : replica.parts.state().alarms()) {
+        for (MemberAlarm alarm : replica.parts.state().alarms()) {
             if (!Fence.isFence(alarm)) {
                 throw new FollowException(
                         "the standby has a %s alarm, and goes on when that is disarmed"

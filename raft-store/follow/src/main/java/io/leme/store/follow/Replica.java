@@ -1,7 +1,7 @@
 package io.leme.store.follow;
 
 import io.grpc.StatusRuntimeException;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
@@ -223,7 +223,7 @@ final class Replica {
                             command,
                             content instanceof FollowChange.Events
                                     ? freshness.author()
-                                    : Author.NONE);
+                                    : CommandAuthor.NONE);
         });
     }
 

@@ -7,7 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Fence;
 import io.leme.store.error.StoreError;
 import io.leme.wire.follow.FollowGrpc;
@@ -186,16 +186,16 @@ final class SourceMember implements AutoCloseable {
         }
     }
 
-    List<Alarm> alarms() {
+    List<MemberAlarm> alarms() {
         return read(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance())
                 .getAlarmsList()
                 .stream()
                 .map(alarm ->
-                        new Alarm(
+                        new MemberAlarm(
                                 alarm.getMemberID(),
                                 alarm.getAlarm() == AlarmType.NOSPACE
-                                        ? Alarm.Kind.NO_SPACE
-                                        : Alarm.Kind.CORRUPT))
+                                        ? MemberAlarm.Kind.NO_SPACE
+                                        : MemberAlarm.Kind.CORRUPT))
                 .toList();
     }
 

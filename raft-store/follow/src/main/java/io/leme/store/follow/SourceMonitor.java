@@ -1,7 +1,7 @@
 package io.leme.store.follow;
 
 import io.grpc.StatusRuntimeException;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
 import io.leme.store.command.SourceNotes;
@@ -200,7 +200,7 @@ final class SourceMonitor implements Runnable {
     ///   gone.
     private void checkFences(SourceMember source, boolean continues) {
         SourceNotes before = replica.notes();
-        List<Alarm> alarms = source.status().getErrorsCount() > 0 ? source.alarms() : List.of();
+        List<MemberAlarm> alarms = source.status().getErrorsCount() > 0 ? source.alarms() : List.of();
         FollowState state = replica.state();
 
         if (state.isFollower()

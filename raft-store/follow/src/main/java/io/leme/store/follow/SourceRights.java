@@ -5,7 +5,7 @@ import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.wire.rpc.AuthGrpc;
@@ -131,7 +131,7 @@ record SourceRights(AuthState copied, AuthState current) {
         }
         for (AuthRole role : current.roles().values()) {
             AuthRole old = copied.roles().get(role.name());
-            List<Permission> before = old == null ? List.of() : old.permissions();
+            List<RolePermission> before = old == null ? List.of() : old.permissions();
             changes += missing(role.permissions(), before);
             revoked |= missing(ranges(before), ranges(role.permissions())) > 0;
         }
@@ -144,8 +144,8 @@ record SourceRights(AuthState copied, AuthState current) {
         return copied.roles().containsKey(role) && !current.roles().containsKey(role);
     }
 
-    private static List<KeyInterval> ranges(List<Permission> permissions) {
-        return permissions.stream().map(Permission::range).toList();
+    private static List<KeyInterval> ranges(List<RolePermission> permissions) {
+        return permissions.stream().map(RolePermission::range).toList();
     }
 
     private static long differing(Set<String> left, Set<String> right) {

@@ -1,6 +1,6 @@
 package io.leme.store.follow;
 
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.SourceNotes;
@@ -46,7 +46,7 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
         var status = CompletableFuture.supplyAsync(source::followStatus, threads);
         var size = CompletableFuture.supplyAsync(source::status, threads);
         // Of two standbys that take over at once, at least one sees the other's fence.
-        List<Alarm> alarms = source.alarms();
+        List<MemberAlarm> alarms = source.alarms();
         if (alarms.stream().anyMatch(attempt.fence()::isOfOtherFollower)) {
             replica.note(notes -> notes.withRival(SourceNotes.Rival.FENCING));
         }
@@ -83,8 +83,8 @@ record Switchover(Replica replica, SourceMember source, MetadataPoller metadata,
     }
 
     /// NOSPACE counts too, because etcd 3.5 forgets a fence when that alarm is disarmed.
-    static void requireNoOtherAlarm(List<Alarm> alarms, Fence own) {
-        for (Alarm alarm : alarms) {
+    static void requireNoOtherAlarm(List<MemberAlarm> alarms, Fence own) {
+        for (MemberAlarm alarm : alarms) {
             if (!own.covers(alarm)) {
                 throw new FollowException(
                         Fence.isFence(alarm)

@@ -2,7 +2,7 @@ package io.leme.store.follow;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.FollowState;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -18,7 +18,7 @@ final class FreshnessTest {
     void aCopyAgesFromTheLastReadingAtTheSource() {
         freshness.heard(now.toNanos(), 5);
         now = now.plusSeconds(3);
-        assertThat(freshness.author()).isEqualTo(Author.NONE);
+        assertThat(freshness.author()).isEqualTo(CommandAuthor.NONE);
 
         now = now.plusSeconds(7);
         assertThat(freshness.author().delayMillis()).isEqualTo(10_000);
@@ -39,7 +39,7 @@ final class FreshnessTest {
 
         revision = 9;
         assertThat(freshness.isBehind()).isFalse();
-        assertThat(freshness.author()).isEqualTo(Author.NONE);
+        assertThat(freshness.author()).isEqualTo(CommandAuthor.NONE);
     }
 
     @Test

@@ -5,7 +5,7 @@ import io.grpc.stub.StreamObserver;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
@@ -30,7 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 
 /// One process of a member of a [SimulatedStandby]: a real [Follower], and what it knows of Raft.
-final class SimulatedFollower implements Leadership, PeerCalls, ReadIndex {
+final class SimulatedFollower implements LeaderView, PeerCalls, ReadIndex {
     /// Small, so that a value above it costs little.
     static final int MAX_VALUE_BYTES = 16 << 10;
 

@@ -6,7 +6,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.error.StoreErrorException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,7 +26,7 @@ final class SourceRightsTest {
                     .after(new AuthChange.GrantRole("app", "a"))
                     .after(new AuthChange.GrantRole("app", "b"))
                     .after(new AuthChange.GrantRole("root", "a"))
-                    .after(grant("a", Permission.Kind.READ))
+                    .after(grant("a", RolePermission.Kind.READ))
                     .after(new AuthChange.Enable());
     private static final List<AuthChange> WITHOUT_PASSWORD =
             List.of(
@@ -35,8 +35,8 @@ final class SourceRightsTest {
                     new AuthChange.DeleteUser("app"),
                     new AuthChange.GrantRole("app", "root"),
                     new AuthChange.RevokeRole("app", "a"),
-                    grant("a", Permission.Kind.WRITE),
-                    grant("b", Permission.Kind.READ),
+                    grant("a", RolePermission.Kind.WRITE),
+                    grant("b", RolePermission.Kind.READ),
                     new AuthChange.RevokePermission("a", KEY),
                     new AuthChange.Disable());
 
@@ -90,7 +90,7 @@ final class SourceRightsTest {
         }
     }
 
-    private static AuthChange grant(String role, Permission.Kind kind) {
-        return new AuthChange.GrantPermission(role, new Permission(kind, KEY));
+    private static AuthChange grant(String role, RolePermission.Kind kind) {
+        return new AuthChange.GrantPermission(role, new RolePermission(kind, KEY));
     }
 }

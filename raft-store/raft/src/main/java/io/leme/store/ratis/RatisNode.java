@@ -5,7 +5,7 @@ import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Health;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.LogSpace;
 import io.leme.store.consensus.Membership;
@@ -109,7 +109,7 @@ public final class RatisNode implements AutoCloseable {
         return assembly.readIndex;
     }
 
-    public Leadership leadership() {
+    public LeaderView leadership() {
         return assembly.leadership;
     }
 

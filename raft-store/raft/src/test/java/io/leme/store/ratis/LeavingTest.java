@@ -4,7 +4,7 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,7 +89,7 @@ class LeavingTest {
             leaving.log()
                     .leadership()
                     .addListener(
-                            new Leadership.Listener() {
+                            new LeaderView.Listener() {
                                 @Override
                                 public void leaderChanged(OptionalLong known) {
                                     if (known.isEmpty()) {

@@ -4,7 +4,7 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.ratis.ScriptedLeader.Entry;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -26,7 +26,7 @@ class RacingAppendsTest {
     @TempDir static Path directory;
     private static Cluster cluster;
     private static ScriptedLeader leader;
-    private static Leadership follower;
+    private static LeaderView follower;
     private static TermIndex last;
 
     @BeforeAll

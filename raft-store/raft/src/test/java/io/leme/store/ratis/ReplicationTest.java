@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.consensus.EntryLog.Outcome;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.ratis.config.RatisSettings.Retention;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ class ReplicationTest {
             only.log()
                     .leadership()
                     .addListener(
-                            new Leadership.Listener() {
+                            new LeaderView.Listener() {
                                 @Override
                                 public void elected(long term) {
                                     told.add(term);

@@ -2,7 +2,7 @@ package io.leme.store.rpc;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Health;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.groupcommit.CompletionExecutors;
 import io.leme.store.mvcc.ReadViewSource;
@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
 /// @param scrapes renders the metrics, also while reads hang
 /// @param traces present if tracing is enabled
 public record PortEnvironment(
-        Leadership leadership,
+        LeaderView leadership,
         Health health,
         PeerCalls peers,
         ReadViewSource views,

@@ -5,7 +5,7 @@ import io.leme.store.auth.CallerIdentity;
 import io.leme.store.auth.KeyAccessCheck;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Permission.Kind;
+import io.leme.store.command.RolePermission.Kind;
 import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;
 import io.leme.store.error.StoreError;

@@ -1,6 +1,6 @@
 package io.leme.store.service;
 
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
@@ -29,7 +29,7 @@ public record LargeDeletionProposer(
         implements AuthoredProposer {
 
     @Override
-    public CompletableFuture<Result> propose(Command command, Author author, Requester requester) {
+    public CompletableFuture<Result> propose(Command command, CommandAuthor author, Requester requester) {
         if (!mayBeLarge(command) || isAllowed() || mayReturnMuch(command)) {
             return proposer.propose(command, author, requester);
         }

@@ -1,6 +1,6 @@
 package io.leme.store.service;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.StoreError;
 import java.time.Duration;
@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 /// Sends calls from a follower to the leader.
 ///
 /// @param deadline of each call
-record LeaderClient(Leadership leadership, PeerCalls peers, Duration deadline) {
+record LeaderClient(LeaderView leadership, PeerCalls peers, Duration deadline) {
     /// Fails with NO_LEADER when no other member is known to lead, and as [PeerCalls#call] does.
     CompletableFuture<byte[]> ask(byte kind, byte[] payload) {
         OptionalLong leader = leadership.leader();

@@ -6,7 +6,7 @@ import io.leme.store.base.Usage;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
@@ -35,7 +35,7 @@ public final class LeaseOperations {
 
     private final Proposer proposer;
     private final ReadIndex readIndex;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final LeaderClient leader;
     private final LeaseRenewalBatcher renewals;
     private final LeaseClock clock;
@@ -81,7 +81,7 @@ public final class LeaseOperations {
     public LeaseOperations(
             Proposer proposer,
             ReadIndex readIndex,
-            Leadership leadership,
+            LeaderView leadership,
             PeerCalls peers,
             LeaseClock clock,
             ReadViewSource views,

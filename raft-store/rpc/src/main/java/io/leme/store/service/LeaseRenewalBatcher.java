@@ -1,7 +1,7 @@
 package io.leme.store.service;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
@@ -238,7 +238,7 @@ final class LeaseRenewalBatcher {
         return readIndex
                 .confirmLeadership()
                 .thenApply(confirmed -> {
-                    Leadership log = leader.leadership();
+                    LeaderView log = leader.leadership();
                     long unknown = log.readIndex() <= log.appliedIndex() ? 0 : UNDECIDED;
                     return Arrays.stream(ids).map(id -> ttl(clock.renew(id), unknown)).toArray();
                 });

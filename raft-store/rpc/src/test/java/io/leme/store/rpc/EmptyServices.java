@@ -8,7 +8,7 @@ import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.consensus.Health.Verdict;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
@@ -48,7 +48,7 @@ public final class EmptyServices extends io.grpc.Channel {
                 };
         var state =
                 new HealthChecks.MemberState(
-                        () -> List.of(new Alarm(1, Alarm.Kind.NO_SPACE)),
+                        () -> List.of(new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE)),
                         () -> false,
                         () -> Verdict.ALONE);
         return new HealthChecks(

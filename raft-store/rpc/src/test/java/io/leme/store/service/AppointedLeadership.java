@@ -1,13 +1,13 @@
 package io.leme.store.service;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
 /// Whoever is appointed leads.
-public final class AppointedLeadership implements Leadership {
+public final class AppointedLeadership implements LeaderView {
     private final long self;
     private volatile long leads;
     private volatile long committed;

@@ -3,7 +3,7 @@ package io.leme.store.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreError;
@@ -221,7 +221,7 @@ class LeaseRenewalBatcherTest {
         clock.granted(id, ttlSeconds);
     }
 
-    private LeaseRenewalBatcher renewals(Leadership leadership, ReadIndex ownGate) {
+    private LeaseRenewalBatcher renewals(LeaderView leadership, ReadIndex ownGate) {
         return new LeaseRenewalBatcher(
                 new LeaderClient(leadership, wire.of(leadership.self()), Duration.ofSeconds(10)),
                 ownGate,

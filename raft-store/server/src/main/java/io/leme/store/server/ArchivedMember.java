@@ -11,7 +11,7 @@ import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.mvcc.revision.StatePosition;
@@ -78,7 +78,7 @@ final class ArchivedMember implements ArchiveSource {
 
     @Override
     public OptionalLong leaderTerm() {
-        Leadership leadership = node.leadership();
+        LeaderView leadership = node.leadership();
         long term = leadership.term();
         return leadership.isLeader() && leadership.term() == term
                 ? OptionalLong.of(term)

@@ -1,7 +1,7 @@
 package io.leme.store.server;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// interval. That limit grows with the wait, because a round trip to the leader may be longer.
 /// Status and serializable reads need no quorum, so it also ends after two election timeouts
 /// without a leader, and after [#MAX_WAIT] in any case.
-final class CatchUpWait implements Leadership.Listener {
+final class CatchUpWait implements LeaderView.Listener {
     static final Duration MAX_WAIT = Duration.ofMinutes(1);
 
     /// The time that a read may take grows by this part of the time waited.

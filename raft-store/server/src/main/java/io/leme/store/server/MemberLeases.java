@@ -4,7 +4,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.Result;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.error.StoreError;
 import io.leme.store.lease.LeaseClock;
@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /// Connects the lease clock of a member to its state, its log and its leadership.
-public final class MemberLeases implements Leadership.Listener {
+public final class MemberLeases implements LeaderView.Listener {
     private static final Duration EXPIRY_CHECK = Duration.ofMillis(100);
 
     /// The interval of checks while leases expire. It is short, because other writes wait behind
@@ -83,7 +83,7 @@ public final class MemberLeases implements Leadership.Listener {
     }
 
     /// Expires leases from now on, whenever this member leads.
-    public void start(Proposer log, Leadership leadership, PeriodicTasks tasks) {
+    public void start(Proposer log, LeaderView leadership, PeriodicTasks tasks) {
         proposer = log;
         leadership.addListener(this);
         tasks.schedule(

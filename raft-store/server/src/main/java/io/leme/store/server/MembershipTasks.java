@@ -9,7 +9,7 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.StoreSettings;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
@@ -78,7 +78,7 @@ public final class MembershipTasks {
         this.state = state;
 
         this.maxFormat = Math.min(StateFormat.LATEST, settings.member().maintenance().maxFormat());
-        Leadership leadership = node.leadership();
+        LeaderView leadership = node.leadership();
         Membership log = node.membership();
         PeerCalls peers = node.peerCalls();
         Path directory = settings.member().dataDirectory();
@@ -153,7 +153,7 @@ public final class MembershipTasks {
         tasks.schedule(EXCHANGE, comparison::run);
         node.leadership()
                 .addListener(
-                        new Leadership.Listener() {
+                        new LeaderView.Listener() {
                             @Override
                             public void leaderChanged(OptionalLong leader) {
                                 tasks.submit(comparison::run);

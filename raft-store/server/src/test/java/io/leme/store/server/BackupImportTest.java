@@ -3,7 +3,7 @@ package io.leme.store.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.apply.AlarmTable;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.storage.Backend;
@@ -32,7 +32,7 @@ class BackupImportTest {
                 (StoreSettings.Request.Start)
                         StoreSettings.parse(List.of("--data-dir=" + data), Map.of());
 
-        BackupImport.run(start.settings(), snapshotWith(new Alarm(1, Alarm.Kind.CORRUPT)));
+        BackupImport.run(start.settings(), snapshotWith(new MemberAlarm(1, MemberAlarm.Kind.CORRUPT)));
 
         try (Backend state =
                 RocksBackend.open(new StateDirectory(data.resolve("state")).current())) {
@@ -40,7 +40,7 @@ class BackupImportTest {
         }
     }
 
-    private Path snapshotWith(Alarm alarm) throws Exception {
+    private Path snapshotWith(MemberAlarm alarm) throws Exception {
         Path source = Files.createDirectory(folder.resolve("source"));
         try (Backend state = RocksBackend.open(source)) {
             StateFormat.checkAndWrite(state);

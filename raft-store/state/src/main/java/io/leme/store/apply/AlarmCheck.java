@@ -1,6 +1,6 @@
 package io.leme.store.apply;
 
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -29,16 +29,16 @@ import java.util.Optional;
 final class AlarmCheck {
     private AlarmCheck() {}
 
-    static Optional<StoreError> refusal(List<Alarm> raised, Command command) {
-        if (has(raised, Alarm.Kind.CORRUPT) && changesKeys(command)) {
+    static Optional<StoreError> refusal(List<MemberAlarm> raised, Command command) {
+        if (has(raised, MemberAlarm.Kind.CORRUPT) && changesKeys(command)) {
             return Optional.of(StoreError.CORRUPT);
         }
-        return has(raised, Alarm.Kind.NO_SPACE) && needsSpace(command)
+        return has(raised, MemberAlarm.Kind.NO_SPACE) && needsSpace(command)
                 ? Optional.of(StoreError.NO_SPACE)
                 : Optional.empty();
     }
 
-    private static boolean has(List<Alarm> raised, Alarm.Kind kind) {
+    private static boolean has(List<MemberAlarm> raised, MemberAlarm.Kind kind) {
         return raised.stream().anyMatch(alarm -> alarm.kind() == kind);
     }
 

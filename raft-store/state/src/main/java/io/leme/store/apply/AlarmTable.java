@@ -2,7 +2,7 @@ package io.leme.store.apply;
 
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
@@ -30,19 +30,19 @@ public final class AlarmTable {
         }
     }
 
-    public static List<Alarm> all(Reader rows) {
-        List<Alarm> alarms = new ArrayList<>();
+    public static List<MemberAlarm> all(Reader rows) {
+        List<MemberAlarm> alarms = new ArrayList<>();
         rows.forEachMeta(
                 PREFIX,
                 (key, _) -> {
-                    Alarm.Kind kind =
-                            key.octet() == NO_SPACE ? Alarm.Kind.NO_SPACE : Alarm.Kind.CORRUPT;
-                    alarms.add(new Alarm(key.fixed64(), kind));
+                    MemberAlarm.Kind kind =
+                            key.octet() == NO_SPACE ? MemberAlarm.Kind.NO_SPACE : MemberAlarm.Kind.CORRUPT;
+                    alarms.add(new MemberAlarm(key.fixed64(), kind));
                 });
         return List.copyOf(alarms);
     }
 
-    private static Bytes key(Alarm alarm) {
+    private static Bytes key(MemberAlarm alarm) {
         var key = new ArrayOutput(PREFIX.length() + 1 + Long.BYTES);
         key.raw(PREFIX);
         key.octet(

@@ -5,7 +5,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.DamagedDataException;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.StoreBudget;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowState;
 import io.leme.store.consensus.Lineage;
@@ -394,7 +394,7 @@ public final class Applier
     }
 
     /// The raised alarms, by kind and member.
-    public List<Alarm> alarms() {
+    public List<MemberAlarm> alarms() {
         return admission.alarms();
     }
 

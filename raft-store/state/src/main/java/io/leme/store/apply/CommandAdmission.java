@@ -2,7 +2,7 @@ package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -22,7 +22,7 @@ import java.util.Optional;
 ///
 /// Threads: changed by the apply thread, before the change is written; read by any.
 final class CommandAdmission {
-    private volatile List<Alarm> alarms = List.of();
+    private volatile List<MemberAlarm> alarms = List.of();
     private volatile AuthState auth = AuthState.FRESH;
     private volatile FollowRow follow = FollowRow.NONE;
     private volatile SourceRow source = SourceRow.NONE;
@@ -35,7 +35,7 @@ final class CommandAdmission {
         source = SourceRow.read(rows);
     }
 
-    List<Alarm> alarms() {
+    List<MemberAlarm> alarms() {
         return alarms;
     }
 
@@ -55,7 +55,7 @@ final class CommandAdmission {
         if (follow.state().isFollower() && belongsToSource(command)) {
             return Optional.of(StoreError.FOLLOWER);
         }
-        List<Alarm> raised = alarms;
+        List<MemberAlarm> raised = alarms;
         if (!raised.isEmpty()) {
             Optional<StoreError> refusal = AlarmCheck.refusal(raised, command);
             if (refusal.isPresent()) {

@@ -4,7 +4,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Compact;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
@@ -76,7 +76,7 @@ record FollowExecutor(
                             && row.isComplete()
                             && to.revision() == keys.revision());
         } else if (!from.isFollower() && to.isFollower()) {
-            List<Alarm> fences = admission.alarms().stream().filter(Fence::isFence).toList();
+            List<MemberAlarm> fences = admission.alarms().stream().filter(Fence::isFence).toList();
             require(!fences.isEmpty() && to.revision() == keys.revision());
             fences.forEach(fence -> admission.run(new SwitchAlarm(fence, false), rows));
         }

@@ -1,15 +1,15 @@
 package io.leme.store.auth;
 
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
 /// A role with its permissions, sorted by their first keys.
-public record AuthRole(String name, List<Permission> permissions) {
-    private static final Comparator<Permission> BY_FIRST_KEY =
+public record AuthRole(String name, List<RolePermission> permissions) {
+    private static final Comparator<RolePermission> BY_FIRST_KEY =
             Comparator.comparing(permission -> permission.range().from());
 
     public AuthRole {
@@ -17,14 +17,14 @@ public record AuthRole(String name, List<Permission> permissions) {
     }
 
     /// The permissions as etcd lists them: the role root has all of them.
-    public List<Permission> listedPermissions() {
+    public List<RolePermission> listedPermissions() {
         return name.equals(AuthState.ROOT)
-                ? List.of(new Permission(Permission.Kind.READ_WRITE, KeyInterval.EVERYTHING))
+                ? List.of(new RolePermission(RolePermission.Kind.READ_WRITE, KeyInterval.EVERYTHING))
                 : permissions;
     }
 
-    AuthRole with(Permission granted) {
-        List<Permission> changed = new ArrayList<>(permissions);
+    AuthRole with(RolePermission granted) {
+        List<RolePermission> changed = new ArrayList<>(permissions);
         changed.removeIf(permission -> permission.range().equals(granted.range()));
         changed.add(granted);
         changed.sort(BY_FIRST_KEY);
@@ -33,7 +33,7 @@ public record AuthRole(String name, List<Permission> permissions) {
 
     /// Removes the permission for exactly this range; empty if there is none.
     Optional<AuthRole> without(KeyInterval range) {
-        List<Permission> remaining =
+        List<RolePermission> remaining =
                 permissions.stream()
                         .filter(permission -> !permission.range().equals(range))
                         .toList();

@@ -3,7 +3,7 @@ package io.leme.store.auth;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import java.util.Collections;
@@ -63,7 +63,7 @@ public record AuthState(
     /// Returns the error for a caller that may not access `range` in this way, or nothing if it
     /// may.
     public Optional<StoreError> refusal(
-            CallerIdentity caller, Permission.Kind kind, KeyInterval range) {
+            CallerIdentity caller, RolePermission.Kind kind, KeyInterval range) {
         if (!enabled) {
             return Optional.empty();
         }
@@ -100,7 +100,7 @@ public record AuthState(
                 : Optional.empty();
     }
 
-    private boolean isAllowed(String name, Permission.Kind kind, KeyInterval range) {
+    private boolean isAllowed(String name, RolePermission.Kind kind, KeyInterval range) {
         AuthUser user = users.get(name);
         if (user == null) {
             return false;
@@ -114,7 +114,7 @@ public record AuthState(
                         .filter(Objects::nonNull)
                         .flatMap(role -> role.permissions().stream())
                         .filter(permission -> permission.kind().allows(kind))
-                        .map(Permission::range)
+                        .map(RolePermission::range)
                         .toList();
         return RangeCoverage.covers(allowed, range);
     }

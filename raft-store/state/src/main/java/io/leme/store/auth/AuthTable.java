@@ -5,7 +5,7 @@ import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
@@ -105,7 +105,7 @@ public final class AuthTable {
     private static Bytes row(AuthRole role) {
         var row = new ArrayOutput(128);
         row.varint(role.permissions().size());
-        for (Permission permission : role.permissions()) {
+        for (RolePermission permission : role.permissions()) {
             row.octet(
                     switch (permission.kind()) {
                         case READ -> 0;
@@ -138,15 +138,15 @@ public final class AuthTable {
         return new AuthRole(name, row.list(() -> permission(row)));
     }
 
-    private static Permission permission(ByteInput row) {
-        return new Permission(kind(row.octet()), new KeyInterval(row.sized(), row.sized()));
+    private static RolePermission permission(ByteInput row) {
+        return new RolePermission(kind(row.octet()), new KeyInterval(row.sized(), row.sized()));
     }
 
-    private static Permission.Kind kind(int octet) {
+    private static RolePermission.Kind kind(int octet) {
         return switch (octet) {
-            case 0 -> Permission.Kind.READ;
-            case 1 -> Permission.Kind.WRITE;
-            case 2 -> Permission.Kind.READ_WRITE;
+            case 0 -> RolePermission.Kind.READ;
+            case 1 -> RolePermission.Kind.WRITE;
+            case 2 -> RolePermission.Kind.READ_WRITE;
             default -> throw new MalformedBytesException("unknown permission " + octet);
         };
     }

@@ -3,7 +3,7 @@ package io.leme.store.auth;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.DeleteRange;
-import io.leme.store.command.Permission.Kind;
+import io.leme.store.command.RolePermission.Kind;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;

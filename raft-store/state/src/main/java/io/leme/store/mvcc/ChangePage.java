@@ -1,7 +1,7 @@
 package io.leme.store.mvcc;
 
 import io.leme.store.mvcc.revision.Event;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -12,5 +12,5 @@ import org.jspecify.annotations.Nullable;
 /// @param scanned how many events were looked at
 public record ChangePage(List<StampedEvent> changes, @Nullable EventPosition next, long scanned) {
     /// An event with its place in its revision, and the stamp of that revision if it has one.
-    public record StampedEvent(Event event, long sub, Optional<Stamp> stamp) {}
+    public record StampedEvent(Event event, long sub, Optional<RevisionStamp> stamp) {}
 }

@@ -11,7 +11,7 @@ import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.EventRow;
 import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
@@ -178,7 +178,7 @@ public final class ChangeScan {
         return kv;
     }
 
-    private Optional<Stamp> stamp(StoredVersion version, ByteBuffer row) {
+    private Optional<RevisionStamp> stamp(StoredVersion version, ByteBuffer row) {
         if (version.sub() == 0) {
             return stamps.of(version.mod(), row);
         }

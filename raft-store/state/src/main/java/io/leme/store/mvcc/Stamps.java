@@ -2,7 +2,7 @@ package io.leme.store.mvcc;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.mvcc.revision.EventRow;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.TimeLimits;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the [Stamp]s of the revisions that a view keeps: from its compact revision to its current
+/// Finds the [RevisionStamp]s of the revisions that a view keeps: from its compact revision to its current
 /// one. A search reads about as many rows as the number of these revisions has bits.
 ///
 /// Revisions from before format 3 have no stamp, and neither have the numbers that a restore has
@@ -24,7 +24,7 @@ public final class Stamps {
     private final long highest;
 
     /// A revision that has events.
-    private record Revision(long number, @Nullable Stamp stamp) {}
+    private record Revision(long number, @Nullable RevisionStamp stamp) {}
 
     public Stamps(ReadView view) {
         this.rows = view.rows();
@@ -34,7 +34,7 @@ public final class Stamps {
     }
 
     /// Empty if the revision has no stamp, is compacted, or is in the future.
-    public Optional<Stamp> of(long revision) {
+    public Optional<RevisionStamp> of(long revision) {
         if (revision < lowest || revision > highest) {
             return Optional.empty();
         }
@@ -43,12 +43,12 @@ public final class Stamps {
     }
 
     /// The stamp in the row of a revision's first event.
-    public Optional<Stamp> of(long revision, ByteBuffer firstEvent) {
+    public Optional<RevisionStamp> of(long revision, ByteBuffer firstEvent) {
         return Optional.ofNullable(EventRow.stampOf(revision, firstEvent)).map(limits::correct);
     }
 
     /// Empty if no kept revision has a stamp.
-    public Optional<Stamp> oldest() {
+    public Optional<RevisionStamp> oldest() {
         return of(lowest)
                 .or(() -> {
                     Revision lastWithout = last(_ -> false);
@@ -58,31 +58,31 @@ public final class Stamps {
     }
 
     /// Empty if no kept revision has a stamp.
-    public Optional<Stamp> newest() {
+    public Optional<RevisionStamp> newest() {
         return of(highest).or(() -> stampOf(last(_ -> true)));
     }
 
     /// The revision that was current at a time: the last one that is not later. Empty if the time
     /// is before that of [#oldest].
-    public Optional<Stamp> atTime(long timeMillis) {
+    public Optional<RevisionStamp> atTime(long timeMillis) {
         return stampOf(last(stamp -> stamp.timeMillis() <= timeMillis));
     }
 
     /// The first revision that is later than a time.
-    public Optional<Stamp> afterTime(long timeMillis) {
+    public Optional<RevisionStamp> afterTime(long timeMillis) {
         Revision before = last(stamp -> stamp.timeMillis() <= timeMillis);
         return stampOf(firstFrom(before == null ? lowest : before.number + 1));
     }
 
-    /// The last revision whose [Stamp#historyBytes] are at most `historyBytes`. Empty if [#oldest]
+    /// The last revision whose [RevisionStamp#historyBytes] are at most `historyBytes`. Empty if [#oldest]
     /// has more.
-    public Optional<Stamp> atHistoryBytes(long historyBytes) {
+    public Optional<RevisionStamp> atHistoryBytes(long historyBytes) {
         return stampOf(last(stamp -> stamp.historyBytes() <= historyBytes));
     }
 
     /// The last revision that has no stamp, or one that is `early`. All revisions without a stamp
     /// are before those with one, and `early` must not hold again once it has failed.
-    private @Nullable Revision last(Predicate<Stamp> early) {
+    private @Nullable Revision last(Predicate<RevisionStamp> early) {
         Revision found = null;
         long low = lowest;
         long high = highest;
@@ -113,7 +113,7 @@ public final class Stamps {
         }
     }
 
-    private static Optional<Stamp> stampOf(@Nullable Revision revision) {
+    private static Optional<RevisionStamp> stampOf(@Nullable Revision revision) {
         return Optional.ofNullable(revision == null ? null : revision.stamp);
     }
 

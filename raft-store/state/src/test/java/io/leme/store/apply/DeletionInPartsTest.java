@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.MetaChange.RaiseFormat;
@@ -56,7 +56,7 @@ final class DeletionInPartsTest {
     void fill() {
         state = new StateUnderTest(root.resolve("state"), this::open);
         state.apply(new RaiseFormat(StateFormat.LARGE_DELETIONS, List.of()));
-        state.applyAt(1_000, Author.NONE, new GrantLease(LEASE, 60));
+        state.applyAt(1_000, CommandAuthor.NONE, new GrantLease(LEASE, 60));
         String value = "x".repeat(1 << 20);
         for (int i = 0; i < KEYS; i++) {
             state.apply(put("k" + (100 + i), value, LEASE));
@@ -124,7 +124,7 @@ final class DeletionInPartsTest {
         var inner = new Transaction(List.of(), List.of(new DeleteRange(ALL, false)), List.of());
         var txn = new Transaction(List.of(), List.of(put("z", ""), inner, put("a", "")), List.of());
 
-        List<Result> results = state.applyAt(2_000, Author.NONE.withStoreUser("ann"), txn);
+        List<Result> results = state.applyAt(2_000, CommandAuthor.NONE.withStoreUser("ann"), txn);
 
         var done = new Result.PutDone(REVISION, Optional.empty());
         var deleted =

@@ -3,7 +3,7 @@ package io.leme.store.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
@@ -77,7 +77,7 @@ public record FollowCommands(StateUnderTest state) {
     /// Afterwards the observer has only the calls for this entry.
     void accept(Command command) {
         state.observer().calls.clear();
-        assertThat(state.applyAt(TIME_MILLIS, Author.NONE, command))
+        assertThat(state.applyAt(TIME_MILLIS, CommandAuthor.NONE, command))
                 .singleElement()
                 .isNotInstanceOf(Result.Rejected.class);
     }

@@ -10,7 +10,7 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -28,7 +28,7 @@ import io.leme.store.command.GrantLease;
 import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Login;
 import io.leme.store.command.MetaChange;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
@@ -52,7 +52,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 final class FollowExecutorTest {
-    private static final Alarm FENCE = Fence.initial(-1).next().alarm();
+    private static final MemberAlarm FENCE = Fence.initial(-1).next().alarm();
 
     @AutoClose private StateUnderTest state;
     private FollowCommands leader;
@@ -213,7 +213,7 @@ final class FollowExecutorTest {
 
     @Test
     void aDemotionNeedsAFenceAndRemovesNoOtherAlarm() {
-        var damage = new Alarm(5, Alarm.Kind.CORRUPT);
+        var damage = new MemberAlarm(5, MemberAlarm.Kind.CORRUPT);
         leader.raiseFormat();
         leader.accept(put("a", "a"));
         leader.accept(new SwitchAlarm(damage, true));
@@ -233,7 +233,7 @@ final class FollowExecutorTest {
     void withoutSpaceAFollowerStillCompactsAndAborts() {
         leader.importAll(created("a", 2, 0));
         leader.move(FollowState::promoting);
-        leader.accept(new SwitchAlarm(new Alarm(5, Alarm.Kind.NO_SPACE), true));
+        leader.accept(new SwitchAlarm(new MemberAlarm(5, MemberAlarm.Kind.NO_SPACE), true));
 
         assertRefused(new Copy(SESSION, events(created("b", 3, 0))), StoreError.NO_SPACE);
         leader.copy(new FollowChange.Compaction(2));
@@ -285,7 +285,7 @@ final class FollowExecutorTest {
     /// Logs hold these bytes.
     @Test
     void theEncodingOfUsersIsFrozen() {
-        var read = new Permission(Permission.Kind.READ, KeyInterval.ofPrefix(Bytes.utf8("a")));
+        var read = new RolePermission(RolePermission.Kind.READ, KeyInterval.ofPrefix(Bytes.utf8("a")));
         AuthState users =
                 AuthState.FRESH
                         .after(new AuthChange.AddUser("u", "h"))

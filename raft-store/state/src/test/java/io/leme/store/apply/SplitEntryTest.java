@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.MetaChange.RaiseFormat;
@@ -123,7 +123,7 @@ final class SplitEntryTest {
 
     private static void fill(StateUnderTest state) {
         state.useStamps();
-        state.applyAt(1_000, Author.NONE, new GrantLease(LEASE, 60));
+        state.applyAt(1_000, CommandAuthor.NONE, new GrantLease(LEASE, 60));
         for (int first = 0; first < KEYS; first += 1000) {
             List<TxnOperation> puts = new ArrayList<>();
             IntStream.range(first, first + 1000)
@@ -131,7 +131,7 @@ final class SplitEntryTest {
                         puts.add(put("k/" + i, "v".repeat(i % 500 == 0 ? 5000 : 10)));
                         puts.add(put((i % 2 == 0 ? "a/" : "z/") + i, "v", LEASE));
                     });
-            state.applyAt(1_000, Author.NONE, new Transaction(List.of(), puts, List.of()));
+            state.applyAt(1_000, CommandAuthor.NONE, new Transaction(List.of(), puts, List.of()));
         }
     }
 
@@ -144,7 +144,7 @@ final class SplitEntryTest {
                         put("last", ""));
         return state.applyAt(
                 2_000,
-                Author.NONE.withStoreUser("ann"),
+                CommandAuthor.NONE.withStoreUser("ann"),
                 put("k/2", "w"),
                 new Transaction(List.of(), operations, List.of()),
                 put("k/3", "again"),

@@ -4,7 +4,7 @@ import static io.leme.store.apply.FollowCommands.created;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowChange.Stage;
@@ -55,7 +55,7 @@ final class StagedSnapshotTest {
 
         leader.accept(dropKeys());
         leader.copy(new Unstage());
-        leader.accept(new SwitchAlarm(new Alarm(1, Alarm.Kind.NO_SPACE), true));
+        leader.accept(new SwitchAlarm(new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE), true));
         state.reopen(root);
         assertConflict(dropKeys());
         leader.copy(new Unstage());

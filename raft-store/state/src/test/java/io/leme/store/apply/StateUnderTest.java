@@ -3,7 +3,7 @@ package io.leme.store.apply;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.MetaChange.RaiseFormat;
@@ -75,7 +75,7 @@ public final class StateUnderTest implements AutoCloseable {
     }
 
     /// Applies `commands` as one entry with a time, which counts after [#useStamps].
-    public List<Result> applyAt(long timeMillis, Author author, Command... commands) {
+    public List<Result> applyAt(long timeMillis, CommandAuthor author, Command... commands) {
         return apply(
                 new Envelope(
                         7,

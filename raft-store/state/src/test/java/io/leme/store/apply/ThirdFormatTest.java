@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// How format 3 begins, what it stores, and that its time never goes back.
 final class ThirdFormatTest {
-    private static final Author ALICE = Author.of("s", "alice", "", "", "", "");
+    private static final CommandAuthor ALICE = CommandAuthor.of("s", "alice", "", "", "", "");
     private static final String ALICE_HEX = "0c" + "0173" + "05616c696365" + "00000000";
 
     @TempDir private Path root;
@@ -48,9 +48,9 @@ final class ThirdFormatTest {
             state.applyAt(5, ALICE, put("a", "1"));
             state.applyAt(
                     6,
-                    Author.NONE,
+                    CommandAuthor.NONE,
                     new Transaction(List.of(), List.of(deleteA, put("b", "2")), List.of()));
-            state.applyAt(7, Author.NONE, put("c", "x".repeat(4_096)));
+            state.applyAt(7, CommandAuthor.NONE, put("c", "x".repeat(4_096)));
 
             assertThat(state.rows(Table.REVISIONS).values())
                     .map(ThirdFormatTest::hex)
@@ -81,11 +81,11 @@ final class ThirdFormatTest {
     void anEntryHasTheLatestTimeOfItsEnvelopesAndOfThoseBefore() {
         try (var state = open(BackendKind.HEAP)) {
             state.useStamps();
-            state.apply(at(20, ALICE, put("a", "1")), at(30, Author.NONE, put("b", "1")));
+            state.apply(at(20, ALICE, put("a", "1")), at(30, CommandAuthor.NONE, put("b", "1")));
             state.applyAt(40, ALICE, new GrantLease(1, 60));
             state.applyAt(10, ALICE, put("a", "2", 1));
             state.apply(put("b", "of a member that has not seen the format yet"));
-            state.applyAt(50, Author.NONE, new ExpireLease(1, 1));
+            state.applyAt(50, CommandAuthor.NONE, new ExpireLease(1, 1));
 
             assertThat(stamps(state))
                     .containsExactly("2 30 alice", "3 30 ", "4 40 alice", "5 40 ", "6 50 ");
@@ -146,7 +146,7 @@ final class ThirdFormatTest {
         return new StateUnderTest(root.resolve("state"), kind.factory());
     }
 
-    private static Envelope at(long timeMillis, Author author, Command command) {
+    private static Envelope at(long timeMillis, CommandAuthor author, Command command) {
         return new Envelope(1, 1, timeMillis, List.of(command), List.of(author));
     }
 

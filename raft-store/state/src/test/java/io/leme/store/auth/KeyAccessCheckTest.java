@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.DeleteRange;
-import io.leme.store.command.Permission;
-import io.leme.store.command.Permission.Kind;
+import io.leme.store.command.RolePermission;
+import io.leme.store.command.RolePermission.Kind;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;
@@ -30,9 +30,9 @@ class KeyAccessCheckTest {
             new AuthRole(
                     "role",
                     List.of(
-                            new Permission(Kind.READ, key("r")),
-                            new Permission(Kind.READ_WRITE, key("rw")),
-                            new Permission(Kind.WRITE, key("w"))));
+                            new RolePermission(Kind.READ, key("r")),
+                            new RolePermission(Kind.READ_WRITE, key("rw")),
+                            new RolePermission(Kind.WRITE, key("w"))));
     private static final AuthState STATE =
             new AuthState(
                     true,

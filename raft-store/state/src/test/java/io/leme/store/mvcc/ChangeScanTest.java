@@ -7,7 +7,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -151,7 +151,7 @@ final class ChangeScanTest {
         } else {
             state.applyAt(
                     round,
-                    Author.of("" + round, "", "", "", "", ""),
+                    CommandAuthor.of("" + round, "", "", "", "", ""),
                     entry.toArray(new Command[0]));
             LongStream.rangeClosed(before + 1, naive.revision())
                     .forEach(revision -> times.put(revision, round));

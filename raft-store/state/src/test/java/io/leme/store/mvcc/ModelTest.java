@@ -6,7 +6,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -82,7 +82,7 @@ final class ModelTest {
                 }
                 if (round == 150) {
                     state.useStamps();
-                    state.applyAt(1_000, Author.NONE);
+                    state.applyAt(1_000, CommandAuthor.NONE);
                 }
                 twin.apply(applyOneEntry(state, naive, commands, random, where));
                 compareReads(state, naive, commands, random, where);

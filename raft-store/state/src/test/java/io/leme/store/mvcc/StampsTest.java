@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.apply.StateUnderTest;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.command.Put;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.files.StateDirectory;
@@ -39,7 +39,7 @@ final class StampsTest {
         try (var state = open()) {
             state.apply(put("a", "1"), put("a", "2"), put("a", "3"));
             state.useStamps();
-            List<Stamp> stamps = write(state, 10);
+            List<RevisionStamp> stamps = write(state, 10);
             assertSearches(state, stamps);
 
             state.apply(new Compact(3));
@@ -54,7 +54,7 @@ final class StampsTest {
 
     @Test
     void searchesPassTheNumbersThatARestoreHasSkipped() {
-        List<Stamp> stamps = new ArrayList<>();
+        List<RevisionStamp> stamps = new ArrayList<>();
         try (var state = open()) {
             state.useStamps();
             stamps.addAll(write(state, 10));
@@ -79,19 +79,19 @@ final class StampsTest {
 
     /// Writes ten entries of two revisions each, 3 ms apart, and returns the stamps that they
     /// should get.
-    private static List<Stamp> write(StateUnderTest state, long firstMillis) {
-        List<Stamp> stamps = new ArrayList<>();
+    private static List<RevisionStamp> write(StateUnderTest state, long firstMillis) {
+        List<RevisionStamp> stamps = new ArrayList<>();
         for (int i = 0; i < 10; i++) {
             StatePosition before = state.applier().position();
             long time = firstMillis + 3L * i;
-            Author author = Author.ofStoreUser("user " + i);
+            CommandAuthor author = CommandAuthor.ofStoreUser("user " + i);
             long bytes = 64L + "key".length() + i + author.encoded().length();
             Put put = put("key", "v".repeat(i));
             state.applyAt(time, author, put, put);
             stamps.add(
-                    new Stamp(before.revision() + 1, time, author, before.historyBytes() + bytes));
+                    new RevisionStamp(before.revision() + 1, time, author, before.historyBytes() + bytes));
             stamps.add(
-                    new Stamp(
+                    new RevisionStamp(
                             before.revision() + 2,
                             time,
                             author,
@@ -100,7 +100,7 @@ final class StampsTest {
         return stamps;
     }
 
-    private static void assertSearches(StateUnderTest state, List<Stamp> kept) {
+    private static void assertSearches(StateUnderTest state, List<RevisionStamp> kept) {
         try (ReadView view = state.applier().open()) {
             var stamps = new Stamps(view);
             assertThat(
@@ -109,20 +109,20 @@ final class StampsTest {
                                     .flatMap(Optional::stream))
                     .containsExactlyElementsOf(kept);
             assertThat(stamps.oldest()).isEqualTo(kept.stream().findFirst());
-            assertThat(stamps.newest()).isEqualTo(last(kept, Stamp::revision, Long.MAX_VALUE));
+            assertThat(stamps.newest()).isEqualTo(last(kept, RevisionStamp::revision, Long.MAX_VALUE));
             for (long time = 0; time < 140; time++) {
-                assertThat(stamps.atTime(time)).isEqualTo(last(kept, Stamp::timeMillis, time));
+                assertThat(stamps.atTime(time)).isEqualTo(last(kept, RevisionStamp::timeMillis, time));
             }
-            for (Stamp stamp : kept) {
+            for (RevisionStamp stamp : kept) {
                 long less = stamp.historyBytes() - 1;
                 assertThat(stamps.atHistoryBytes(less + 1)).contains(stamp);
                 assertThat(stamps.atHistoryBytes(less))
-                        .isEqualTo(last(kept, Stamp::historyBytes, less));
+                        .isEqualTo(last(kept, RevisionStamp::historyBytes, less));
             }
         }
     }
 
-    private static Optional<Stamp> last(List<Stamp> stamps, ToLongFunction<Stamp> field, long max) {
+    private static Optional<RevisionStamp> last(List<RevisionStamp> stamps, ToLongFunction<RevisionStamp> field, long max) {
         return stamps.reversed().stream()
                 .filter(stamp -> field.applyAsLong(stamp) <= max)
                 .findFirst();

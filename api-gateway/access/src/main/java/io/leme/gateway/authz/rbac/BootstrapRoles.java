@@ -15,7 +15,7 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -39,8 +39,8 @@ import org.slf4j.LoggerFactory;
 public final class BootstrapRoles implements AutoCloseable {
     private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("rbac-bootstrap");
     private static final Logger LOG = LoggerFactory.getLogger(BootstrapRoles.class);
-    private static final Backoff BACKOFF =
-            new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    private static final ExponentialBackoff BACKOFF =
+            new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
 
     /// Roles come before the bindings that refer to them.
     private static final List<GroupVersionResource> KINDS =

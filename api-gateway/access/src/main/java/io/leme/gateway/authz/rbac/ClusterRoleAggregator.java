@@ -16,7 +16,7 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -54,7 +54,7 @@ public final class ClusterRoleAggregator implements AutoCloseable {
 
     /// @param longestPause before a write that admission or validation has refused is tried again
     ClusterRoleAggregator(Resource roles, Duration longestPause) {
-        this.aggregation = new Aggregation(roles, Backoff.upTo(longestPause));
+        this.aggregation = new Aggregation(roles, ExponentialBackoff.upTo(longestPause));
         this.informer = ResourceInformer.start(roles, aggregation);
     }
 
@@ -78,13 +78,13 @@ public final class ClusterRoleAggregator implements AutoCloseable {
 
     private static final class Aggregation implements ResourceInformer.Listener {
         private final Resource roles;
-        private final Backoff backoff;
+        private final ExponentialBackoff backoff;
         private final WorkQueue<NamespacedName> refused;
 
         /// All cluster roles, in the order in which their rules are added.
         private final Map<NamespacedName, ObjectNode> known = new TreeMap<>();
 
-        Aggregation(Resource roles, Backoff backoff) {
+        Aggregation(Resource roles, ExponentialBackoff backoff) {
             this.roles = roles;
             this.backoff = backoff;
             this.refused =

@@ -1,7 +1,7 @@
 package io.leme.controllers.scheduler.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.Change;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectIndex;
@@ -46,9 +46,9 @@ record DeviceObjects(Informer claims, Informer classes, Informer slices, Optiona
                                                 kind, _ -> listener.changed(Obstacle.DEVICES)))));
     }
 
-    private static void claimChanged(Change change, DynamicResources.Listener listener) {
+    private static void claimChanged(InformerEvent change, DynamicResources.Listener listener) {
         KubeObject claim = change.object();
-        boolean deleted = change instanceof Change.Deleted;
+        boolean deleted = change instanceof InformerEvent.Deleted;
         boolean freed =
                 change.anyState(DeviceClaims::isAllocated)
                         && (deleted || !DeviceClaims.isAllocated(claim));

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
 import io.leme.common.time.HumanTime;
-import io.leme.gateway.history.Caller;
+import io.leme.gateway.history.HistoryCaller;
 import io.leme.gateway.history.HistoryGroup;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.registry.Resource;
@@ -134,7 +134,7 @@ public final class StoreResource implements Resource {
                 new VisiblePrefixes(
                         TopRequestOptions.key(sources.root()),
                         sources.catalog().get(),
-                        new Caller(request)::mayList);
+                        new HistoryCaller(request)::mayList);
         var top = new TopDocument(store.name(), options);
         try {
             StoreLoad all = StoreLoad.read(store.client().top(), options);

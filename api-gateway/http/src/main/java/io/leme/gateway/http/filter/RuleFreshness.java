@@ -1,7 +1,7 @@
 package io.leme.gateway.http.filter;
 
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -24,7 +24,7 @@ public final class RuleFreshness implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleFreshness.class);
 
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofMillis(100));
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofMillis(100));
     private static final int MAX_WAITING = 1024;
 
     private final Confirmation confirmation;

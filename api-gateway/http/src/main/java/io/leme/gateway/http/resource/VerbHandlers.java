@@ -8,7 +8,7 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.NegotiatedMediaType;
 import io.leme.gateway.http.request.NegotiatedMediaType.ResponseKind;
 import io.leme.gateway.http.request.RequestInfo;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.machinery.audit.AuditAnnotations;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
@@ -89,20 +89,20 @@ record VerbHandlers(RequestBodyDecoder bodies, ResponseEncoder responses) {
     Reply delete(ResourceCall call) {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.OBJECT);
         var options = bodies.deleteOptions(call);
-        DeleteResult result =
+        DeleteOutcome result =
                 bodies.isUnsafe(options)
                         ? deleteUnreadable(call, options)
                         : call.resource().delete(call.context(), call.name(), options);
         return switch (result) {
-            case DeleteResult.Gone(var status) ->
+            case DeleteOutcome.Gone(var status) ->
                     responses.tree(call, negotiated, Reply.OK, status.toJson());
-            case DeleteResult.LastState(var object) ->
+            case DeleteOutcome.LastState(var object) ->
                     responses.object(call, negotiated, Reply.OK, object);
         };
     }
 
     /// This bypasses admission and finalizers, so it needs a permission of its own.
-    private static DeleteResult deleteUnreadable(ResourceCall call, ApiDeleteOptions options) {
+    private static DeleteOutcome deleteUnreadable(ResourceCall call, ApiDeleteOptions options) {
         AuditAnnotations.current().add("apiserver.k8s.io/unsafe-delete-ignore-read-error", "");
         RequestInfo.OfResource info = call.info();
         Decision decision =

@@ -11,7 +11,7 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import io.leme.wire.kv.KeyValue;
@@ -57,7 +57,7 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
             new WorkQueue<>(
                     QueueThreads.virtual("key-purge"),
                     1,
-                    Backoff.upTo(Duration.ofSeconds(30)),
+                    ExponentialBackoff.upTo(Duration.ofSeconds(30)),
                     this::process);
     private @Nullable ResourceInformer informer;
     private boolean searching;

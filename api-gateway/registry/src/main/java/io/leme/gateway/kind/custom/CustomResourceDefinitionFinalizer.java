@@ -9,7 +9,7 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -40,7 +40,7 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
     /// The finalizer of definitions.
     public static final String NAME = "customresourcecleanup.apiextensions.k8s.io";
 
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(5));
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
     /// Definitions of these names have the keys of built-in resources, which must not be deleted.
     private static final Set<String> OVERLAPPING =

@@ -1,6 +1,6 @@
 package io.leme.gateway.kind.custom;
 
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
@@ -75,7 +75,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     private boolean remains(ApiObject object) {
         try {
             return objects.delete(CONTEXT, object.name(), only(object))
-                    instanceof DeleteResult.LastState;
+                    instanceof DeleteOutcome.LastState;
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
             return false;

@@ -15,17 +15,17 @@ final class BetaDefinitions {
     static ObjectNode convert(ObjectNode definition) {
         ObjectNode spec = definition.withObjectProperty("spec");
         setDefaults(spec);
-        Members.rename(spec, "validation", "schema");
+        JsonMembers.rename(spec, "validation", "schema");
         for (String shared : List.of("schema", "subresources", COLUMNS, "selectableFields")) {
             JsonNode value = spec.remove(shared);
             if (value != null && !value.isNull()) {
-                Members.structures(spec.path("versions"))
+                JsonMembers.structures(spec.path("versions"))
                         .forEach(version -> version.set(shared, value.deepCopy()));
             }
         }
         for (JsonNode version : spec.path("versions")) {
-            Members.structures(version.path(COLUMNS))
-                    .forEach(column -> Members.rename(column, "JSONPath", "jsonPath"));
+            JsonMembers.structures(version.path(COLUMNS))
+                    .forEach(column -> JsonMembers.rename(column, "JSONPath", "jsonPath"));
         }
         if (spec.path("conversion") instanceof ObjectNode conversion) {
             convertWebhook(conversion);
@@ -56,8 +56,8 @@ final class BetaDefinitions {
             conversion.putArray(REVIEW_VERSIONS).add("v1beta1");
         }
         ObjectNode webhook = conversion.objectNode();
-        Members.move(conversion, "webhookClientConfig", webhook, "clientConfig");
-        Members.move(conversion, REVIEW_VERSIONS, webhook, REVIEW_VERSIONS);
+        JsonMembers.move(conversion, "webhookClientConfig", webhook, "clientConfig");
+        JsonMembers.move(conversion, REVIEW_VERSIONS, webhook, REVIEW_VERSIONS);
         if (!webhook.isEmpty()) {
             conversion.set("webhook", webhook);
         }

@@ -19,12 +19,12 @@ final class BetaDevices {
     private BetaDevices() {}
 
     static ObjectNode claim(ObjectNode claim) {
-        Members.structures(claim.at("/spec/devices/requests")).forEach(BetaDevices::request);
+        JsonMembers.structures(claim.at("/spec/devices/requests")).forEach(BetaDevices::request);
         return claim;
     }
 
     static ObjectNode template(ObjectNode template) {
-        Members.structures(template.at("/spec/spec/devices/requests"))
+        JsonMembers.structures(template.at("/spec/spec/devices/requests"))
                 .forEach(BetaDevices::request);
         return template;
     }
@@ -32,14 +32,14 @@ final class BetaDevices {
     /// A request with alternatives has no class of its own.
     private static void request(ObjectNode request) {
         ObjectNode exactly = request.objectNode();
-        EXACT_FIELDS.forEach(field -> Members.move(request, field, exactly, field));
+        EXACT_FIELDS.forEach(field -> JsonMembers.move(request, field, exactly, field));
         if (!exactly.path("deviceClassName").asText("").isEmpty()) {
             request.set("exactly", exactly);
         }
     }
 
     static ObjectNode slice(ObjectNode slice) {
-        for (ObjectNode device : Members.structures(slice.at("/spec/devices"))) {
+        for (ObjectNode device : JsonMembers.structures(slice.at("/spec/devices"))) {
             if (device.remove("basic") instanceof ObjectNode basic) {
                 device.setAll(basic);
             }

@@ -13,10 +13,10 @@ final class BetaNetworking {
 
     static ObjectNode ingress(ObjectNode ingress) {
         ObjectNode spec = ingress.withObjectProperty("spec");
-        Members.rename(spec, "backend", "defaultBackend");
+        JsonMembers.rename(spec, "backend", "defaultBackend");
         backend(spec.path("defaultBackend"));
         for (JsonNode rule : spec.path("rules")) {
-            for (ObjectNode path : Members.structures(rule.at("/http/paths"))) {
+            for (ObjectNode path : JsonMembers.structures(rule.at("/http/paths"))) {
                 backend(path.path("backend"));
                 if (!path.hasNonNull("pathType")) {
                     path.put("pathType", "ImplementationSpecific");
@@ -43,9 +43,9 @@ final class BetaNetworking {
 
     /// Zone and node have fields of their own in `v1`.
     static ObjectNode endpointSlice(ObjectNode slice) {
-        for (ObjectNode endpoint : Members.structures(slice.path("endpoints"))) {
+        for (ObjectNode endpoint : JsonMembers.structures(slice.path("endpoints"))) {
             if (endpoint.remove("topology") instanceof ObjectNode topology) {
-                Members.move(topology, ZONE, endpoint, "zone");
+                JsonMembers.move(topology, ZONE, endpoint, "zone");
                 if (topology.path(HOST).equals(endpoint.path("nodeName"))) {
                     topology.remove(HOST);
                 }

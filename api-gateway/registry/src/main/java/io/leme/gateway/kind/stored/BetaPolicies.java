@@ -38,7 +38,7 @@ final class BetaPolicies {
 
     /// Fields that were added after a configuration was stored get the defaults of `v1beta1`.
     static ObjectNode webhooks(ObjectNode configuration) {
-        for (ObjectNode webhook : Members.structures(configuration.path("webhooks"))) {
+        for (ObjectNode webhook : JsonMembers.structures(configuration.path("webhooks"))) {
             webhook.putIfAbsent("failurePolicy", TextNode.valueOf("Ignore"));
             webhook.putIfAbsent("matchPolicy", TextNode.valueOf("Exact"));
             webhook.putIfAbsent("sideEffects", TextNode.valueOf("Unknown"));
@@ -54,7 +54,7 @@ final class BetaPolicies {
                 level.at("/metadata/annotations") instanceof ObjectNode annotations
                         && annotations.remove(KEEPS_ZERO_SHARES) != null;
         if (level.at("/spec/limited") instanceof ObjectNode limited) {
-            Members.rename(limited, "assuredConcurrencyShares", SHARES);
+            JsonMembers.rename(limited, "assuredConcurrencyShares", SHARES);
             if (limited.path(SHARES).asInt(0) == 0) {
                 limited.remove(SHARES);
                 if (keepsZero) {

@@ -3,7 +3,7 @@ package io.leme.gateway.registry.generic;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.storage.ObjectUpdate.Decision;
 import io.leme.gateway.storage.ReadVersion;
@@ -35,7 +35,7 @@ record DeleteOperation(ResourceContext resource) {
     /// Nanoseconds in a second. Grace periods of more than 292 years overflow, as they do in Go.
     private static final long NANOS = 1_000_000_000L;
 
-    DeleteResult delete(RequestContext context, NamespacedName name, ApiDeleteOptions options) {
+    DeleteOutcome delete(RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         String warning = resource.strategy().deletionWarning();
         if (options.propagation().isEmpty() && !warning.isEmpty()) {
             context.warnings().accept(warning);
@@ -59,13 +59,13 @@ record DeleteOperation(ResourceContext resource) {
             resource.strategy().release(outcome.object().view(), null);
             return deletedResult(outcome.object());
         }
-        return new DeleteResult.LastState(resource.served(outcome.object()));
+        return new DeleteOutcome.LastState(resource.served(outcome.object()));
     }
 
     /// What the object has reserved, such as an address, is not known, and is left to the repair.
-    DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
+    DeleteOutcome deleteUnreadable(NamespacedName name, boolean dryRun) {
         resource.store().deleteUnreadable(name, dryRun);
-        return new DeleteResult.Gone(
+        return new DeleteOutcome.Gone(
                 ApiStatus.success(
                         StatusDetails.of(
                                 new GroupResource("", resource.definition().kind().kind()),
@@ -193,7 +193,7 @@ record DeleteOperation(ResourceContext resource) {
         }
     }
 
-    private DeleteResult dryRun(
+    private DeleteOutcome dryRun(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         Optional<ApiObject> current = resource.store().get(name, new ReadVersion.MostRecent());
         long revision = current.map(ApiObject::resourceVersion).orElse(0L);
@@ -201,19 +201,19 @@ record DeleteOperation(ResourceContext resource) {
             case Decision.Delete(ObjectNode last, _) ->
                     deletedResult(ApiObject.own(last, revision));
             case Decision.Write(ObjectNode withDeletionTimestamp, _) ->
-                    new DeleteResult.LastState(
+                    new DeleteOutcome.LastState(
                             resource.served(ApiObject.own(withDeletionTimestamp, revision)));
             case Decision.Keep keep ->
-                    new DeleteResult.LastState(
+                    new DeleteOutcome.LastState(
                             resource.served(current.orElseThrow(() -> resource.notFound(name))));
         };
     }
 
-    private DeleteResult deletedResult(ApiObject last) {
+    private DeleteOutcome deletedResult(ApiObject last) {
         if (resource.strategy().returnsDeletedObject()) {
-            return new DeleteResult.LastState(resource.served(last));
+            return new DeleteOutcome.LastState(resource.served(last));
         }
-        return new DeleteResult.Gone(
+        return new DeleteOutcome.Gone(
                 ApiStatus.success(
                         StatusDetails.of(resource.groupResource(), last.meta().name())
                                 .withUid(last.meta().uid())));

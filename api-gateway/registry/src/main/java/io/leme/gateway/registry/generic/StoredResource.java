@@ -1,7 +1,7 @@
 package io.leme.gateway.registry.generic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.ObjectForm;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
@@ -329,7 +329,7 @@ public final class StoredResource implements Resource {
     }
 
     @Override
-    public DeleteResult delete(
+    public DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         if (context.isDirect()) {
             return direct(context, "delete", to -> to.delete(context.audited(), name, options));
@@ -338,7 +338,7 @@ public final class StoredResource implements Resource {
     }
 
     @Override
-    public DeleteResult deleteUnreadable(NamespacedName name, boolean dryRun) {
+    public DeleteOutcome deleteUnreadable(NamespacedName name, boolean dryRun) {
         return deletion.deleteUnreadable(name, dryRun);
     }
 

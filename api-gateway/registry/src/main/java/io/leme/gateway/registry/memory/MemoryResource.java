@@ -2,7 +2,7 @@ package io.leme.gateway.registry.memory;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -171,7 +171,7 @@ public final class MemoryResource<S> implements Resource {
     }
 
     @Override
-    public synchronized DeleteResult delete(
+    public synchronized DeleteOutcome delete(
             RequestContext context, NamespacedName name, ApiDeleteOptions options) {
         Held<S> held = existing(name.name());
         ApiObject last = held.shown();
@@ -185,7 +185,7 @@ public final class MemoryResource<S> implements Resource {
             version++;
             held.running().stop();
         }
-        return new DeleteResult.LastState(last);
+        return new DeleteOutcome.LastState(last);
     }
 
     @Override

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.kind.GatewayWrites;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
@@ -103,7 +103,7 @@ class CustomResourceDefinitionFinalizerTest extends CustomResourceDefinitionFixt
 
         assertThat(deleteDefinition())
                 .isInstanceOfSatisfying(
-                        DeleteResult.LastState.class,
+                        DeleteOutcome.LastState.class,
                         deleted ->
                                 assertThat(terminating(deleted.object()))
                                         .isEqualTo(
@@ -298,7 +298,7 @@ class CustomResourceDefinitionFinalizerTest extends CustomResourceDefinitionFixt
             }
 
             @Override
-            public DeleteResult delete(
+            public DeleteOutcome delete(
                     RequestContext context, NamespacedName name, ApiDeleteOptions options) {
                 return boats.delete(context, name, options);
             }

@@ -8,7 +8,7 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.GatewayWrites;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.webhook.NoServices;
@@ -86,7 +86,7 @@ abstract class CustomResourceDefinitionFixture extends EngineFixture {
                         + "true,'storage':true,'schema':{'openAPIV3Schema':{'type':'object'}}}]}}");
     }
 
-    DeleteResult deleteDefinition() {
+    DeleteOutcome deleteDefinition() {
         return GatewayWrites.delete(definitions, DEFINITION);
     }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.GatewayWrites;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.storage.format.StorageEncoding;
@@ -80,7 +80,7 @@ class UnknownFieldsTest {
                                         PatchType.MERGE_PATCH,
                                         "{'status':{'message':'m'}}"),
                         () -> applyLabel(),
-                        () -> ((DeleteResult.LastState) GatewayWrites.delete(pods, NAME)).object());
+                        () -> ((DeleteOutcome.LastState) GatewayWrites.delete(pods, NAME)).object());
         for (Supplier<ApiObject> write : writes) {
             ApiObject answer = write.get();
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.DeleteResult;
+import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
@@ -55,7 +55,7 @@ class DeleteOperationTest extends EngineFixture {
     void otherwiseTheObjectGoesAtOnce(PropagationPolicy policy) {
         ApiObject made = create(configMaps, "{'metadata':{'name':'a'}}");
 
-        assertThat(delete(configMaps, made, options(policy))).isInstanceOf(DeleteResult.Gone.class);
+        assertThat(delete(configMaps, made, options(policy))).isInstanceOf(DeleteOutcome.Gone.class);
 
         assertThat(configMaps.list("default", ListOptions.ALL).items()).isEmpty();
     }
@@ -127,7 +127,7 @@ class DeleteOperationTest extends EngineFixture {
                                 first,
                                 ApiDeleteOptions.DEFAULT.at(first.resourceVersion())));
         assertThat(delete(configMaps, first, ApiDeleteOptions.DEFAULT.at(second.resourceVersion())))
-                .isInstanceOf(DeleteResult.Gone.class);
+                .isInstanceOf(DeleteOutcome.Gone.class);
     }
 
     @Test
@@ -137,10 +137,10 @@ class DeleteOperationTest extends EngineFixture {
         ApiDeleteOptions dry = ApiDeleteOptions.DEFAULT.withDryRun();
         long revision = keys.revision();
 
-        assertThat(delete(configMaps, free, dry)).isInstanceOf(DeleteResult.Gone.class);
+        assertThat(delete(configMaps, free, dry)).isInstanceOf(DeleteOutcome.Gone.class);
         assertThat(delete(configMaps, held, dry))
                 .isInstanceOfSatisfying(
-                        DeleteResult.LastState.class,
+                        DeleteOutcome.LastState.class,
                         state -> assertThat(state.object().meta().isTerminating()).isTrue());
         assertThatThrownBy(
                         () -> configMaps.delete(RequestContext.GATEWAY, name("default", "no"), dry))
@@ -158,7 +158,7 @@ class DeleteOperationTest extends EngineFixture {
 
         assertThat(delete(accounts, made, ApiDeleteOptions.DEFAULT))
                 .isInstanceOfSatisfying(
-                        DeleteResult.LastState.class,
+                        DeleteOutcome.LastState.class,
                         state ->
                                 assertThat(state.object().meta().uid())
                                         .isEqualTo(made.meta().uid()));
@@ -199,7 +199,7 @@ class DeleteOperationTest extends EngineFixture {
                 RequestContext.GATEWAY, "default", ListOptions.ALL, options);
     }
 
-    private static DeleteResult delete(
+    private static DeleteOutcome delete(
             Resource resource, ApiObject object, ApiDeleteOptions options) {
         return resource.delete(RequestContext.GATEWAY, object.name(), options);
     }

@@ -8,7 +8,7 @@ import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
@@ -24,7 +24,7 @@ import java.util.concurrent.CountDownLatch;
 /// Threads: one does all the work; two informers wake it.
 public final class FlowConfigController implements AutoCloseable {
     private static final Duration RESTORE_INTERVAL = Duration.ofMinutes(1);
-    private static final Backoff BACKOFF = Backoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(1));
 
     private final FlowObjects objects;
     private final FlowControl flows;

@@ -3,7 +3,7 @@ package io.leme.simulation.node.pod;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.common.digest.Digests;
 import io.leme.controllers.informer.ApiFields;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,8 +21,8 @@ record RunId(Instant started, int backoffs) {
     private static final Pattern FORM =
             Pattern.compile(SCHEME + "[0-9a-f]{48}([0-9a-f]{2})([0-9a-f]{14})");
 
-    private static final Backoff PAUSES =
-            new Backoff(Duration.ofSeconds(10), Duration.ofMinutes(5));
+    private static final ExponentialBackoff PAUSES =
+            new ExponentialBackoff(Duration.ofSeconds(10), Duration.ofMinutes(5));
     private static final Duration LONG_RUN = Duration.ofMinutes(10);
 
     /// The backoff is at its maximum after this many.

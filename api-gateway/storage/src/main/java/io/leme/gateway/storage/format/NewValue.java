@@ -62,7 +62,7 @@ public final class NewValue {
     /// revision.
     ///
     /// @param value that of the object; null if the object comes from a cache
-    public boolean isSameAs(ApiObject current, @Nullable StoredValue value) {
+    public boolean isSameAs(ApiObject current, @Nullable DecodedValue value) {
         if (value != null
                 && isPermutation(value.plain(), new byte[0], plain)
                 && same(plain, value.plain())) {

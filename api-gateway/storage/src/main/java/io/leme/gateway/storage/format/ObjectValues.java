@@ -74,7 +74,7 @@ public final class ObjectValues {
 
     /// @param value taken over
     /// @throws ApiException if the value may be readable later, such as while a key service is down
-    public StoredValue read(String key, byte[] value, long revision) {
+    public DecodedValue read(String key, byte[] value, long revision) {
         ValueTransformer.Plain plain;
         try {
             plain = transformer.fromStorage(key, value);
@@ -88,7 +88,7 @@ public final class ObjectValues {
         try {
             ObjectCodec.Content content = codec.decode(plain.value());
             ApiObject object = ApiObject.stored(type.nameOf(key), content.json(), revision);
-            return new StoredValue(
+            return new DecodedValue(
                     content.unknown() == null ? object : object.hidingFields(),
                     plain.value(),
                     content.unknown(),
@@ -109,7 +109,7 @@ public final class ObjectValues {
         }
     }
 
-    private StoredValue unreadable(String key, long revision, String step, @Nullable String why) {
+    private DecodedValue unreadable(String key, long revision, String step, @Nullable String why) {
         var error =
                 new ApiObject.ReadError(
                         key,
@@ -121,7 +121,7 @@ public final class ObjectValues {
         } else if (logged.size() < MAX_LOGGED_VALUES && logged.add(error)) {
             LOG.error("Can't read the value of {} at revision {}: {}", key, revision, why);
         }
-        return new StoredValue(nameOnly(key, revision).unreadable(error), new byte[0], null, false);
+        return new DecodedValue(nameOnly(key, revision).unreadable(error), new byte[0], null, false);
     }
 
     /// Stands for an object whose content is not known.
@@ -149,7 +149,7 @@ public final class ObjectValues {
     /// @param object must not be changed by the caller any more
     /// @param replaced null if there is no value, or if it is known to have no unknown fields
     public NewValue prepare(
-            NamespacedName name, ObjectNode object, @Nullable StoredValue replaced) {
+            NamespacedName name, ObjectNode object, @Nullable DecodedValue replaced) {
         UnknownFields unknown = replaced == null ? null : replaced.unknown();
         byte[] json = text(object);
         Optional<byte[]> plain = codec.encode(object, json, unknown);

@@ -7,7 +7,7 @@ import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.UpdateOutcome;
 import io.leme.gateway.storage.format.NewValue;
 import io.leme.gateway.storage.format.ObjectValues;
-import io.leme.gateway.storage.format.StoredValue;
+import io.leme.gateway.storage.format.DecodedValue;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
@@ -41,7 +41,7 @@ final class GuaranteedUpdate {
     /// @param stored what the store has; null if the object does not exist or comes from a cache
     /// @param current whether the store has confirmed the state
     private record State(
-            Optional<ApiObject> object, @Nullable StoredValue stored, boolean current) {
+            Optional<ApiObject> object, @Nullable DecodedValue stored, boolean current) {
         boolean isStale() {
             return stored != null && stored.isStale();
         }
@@ -188,10 +188,10 @@ final class GuaranteedUpdate {
     }
 
     private State state(Optional<KeySpace.Entry> entry) {
-        Optional<StoredValue> stored =
+        Optional<DecodedValue> stored =
                 entry.map(found -> values.read(found.key(), found.value(), found.modRevision()));
         return new State(
-                stored.map(StoredValue::object).map(ReadErrors::requireReadable),
+                stored.map(DecodedValue::object).map(ReadErrors::requireReadable),
                 stored.orElse(null),
                 true);
     }

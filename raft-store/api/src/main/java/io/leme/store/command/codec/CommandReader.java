@@ -3,9 +3,9 @@ package io.leme.store.command.codec;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -17,7 +17,7 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
@@ -44,7 +44,7 @@ final class CommandReader {
         return command(input.octet());
     }
 
-    Author author(Author previous) {
+    CommandAuthor author(CommandAuthor previous) {
         long size = input.varint();
         if (size == EnvelopeCodec.SAME_AUTHOR) {
             return previous;
@@ -52,7 +52,7 @@ final class CommandReader {
         if (size < 0 || size - 1 > input.remaining()) {
             throw new MalformedBytesException("an author is longer than its envelope");
         }
-        return new Author(input.raw((int) (size - 1)));
+        return new CommandAuthor(input.raw((int) (size - 1)));
     }
 
     private Command command(int tag) {
@@ -84,7 +84,7 @@ final class CommandReader {
     }
 
     private SwitchAlarm alarm() {
-        var alarm = new Alarm(input.fixed64(), Tags.alarm(input.octet()));
+        var alarm = new MemberAlarm(input.fixed64(), Tags.alarm(input.octet()));
         return new SwitchAlarm(alarm, input.flag());
     }
 
@@ -117,8 +117,8 @@ final class CommandReader {
         };
     }
 
-    private Permission permission() {
-        return new Permission(Tags.permission(input.octet()), keyRange());
+    private RolePermission permission() {
+        return new RolePermission(Tags.permission(input.octet()), keyRange());
     }
 
     private TxnOperation operation() {

@@ -4,7 +4,7 @@ import io.leme.store.base.ByteOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -18,7 +18,7 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
@@ -40,17 +40,17 @@ record CommandWriter(ByteOutput output) {
             output.varint(envelope.timeMillis());
         }
         List<Command> commands = envelope.commands();
-        List<Author> authors = envelope.authors();
+        List<CommandAuthor> authors = envelope.authors();
         output.varint(commands.size());
         for (int i = 0; i < commands.size(); i++) {
             command(commands.get(i));
             if (withTime) {
-                author(authors.get(i), i == 0 ? Author.NONE : authors.get(i - 1));
+                author(authors.get(i), i == 0 ? CommandAuthor.NONE : authors.get(i - 1));
             }
         }
     }
 
-    private void author(Author author, Author previous) {
+    private void author(CommandAuthor author, CommandAuthor previous) {
         if (author.equals(previous)) {
             output.varint(EnvelopeCodec.SAME_AUTHOR);
         } else {
@@ -161,7 +161,7 @@ record CommandWriter(ByteOutput output) {
                     auth(Tags.REVOKE_ROLE, user, role);
             case AuthChange.AddRole(String name) -> auth(Tags.ADD_ROLE, name);
             case AuthChange.DeleteRole(String name) -> auth(Tags.DELETE_ROLE, name);
-            case AuthChange.GrantPermission(String role, Permission permission) -> {
+            case AuthChange.GrantPermission(String role, RolePermission permission) -> {
                 auth(Tags.GRANT_PERMISSION, role);
                 output.octet(Tags.of(permission.kind()));
                 keyRange(permission.range());

@@ -1,8 +1,8 @@
 package io.leme.store.command.codec;
 
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.Alarm;
-import io.leme.store.command.Permission;
+import io.leme.store.command.MemberAlarm;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.Range.SortOrder;
 import io.leme.store.command.Range.SortTarget;
 import io.leme.store.command.TxnCompare.Relation;
@@ -98,22 +98,22 @@ final class Tags {
         };
     }
 
-    static int of(Alarm.Kind kind) {
+    static int of(MemberAlarm.Kind kind) {
         return switch (kind) {
             case NO_SPACE -> 1;
             case CORRUPT -> 2;
         };
     }
 
-    static Alarm.Kind alarm(int tag) {
+    static MemberAlarm.Kind alarm(int tag) {
         return switch (tag) {
-            case 1 -> Alarm.Kind.NO_SPACE;
-            case 2 -> Alarm.Kind.CORRUPT;
+            case 1 -> MemberAlarm.Kind.NO_SPACE;
+            case 2 -> MemberAlarm.Kind.CORRUPT;
             default -> throw unknown("alarm", tag);
         };
     }
 
-    static int of(Permission.Kind kind) {
+    static int of(RolePermission.Kind kind) {
         return switch (kind) {
             case READ -> 0;
             case WRITE -> 1;
@@ -121,11 +121,11 @@ final class Tags {
         };
     }
 
-    static Permission.Kind permission(int tag) {
+    static RolePermission.Kind permission(int tag) {
         return switch (tag) {
-            case 0 -> Permission.Kind.READ;
-            case 1 -> Permission.Kind.WRITE;
-            case 2 -> Permission.Kind.READ_WRITE;
+            case 0 -> RolePermission.Kind.READ;
+            case 1 -> RolePermission.Kind.WRITE;
+            case 2 -> RolePermission.Kind.READ_WRITE;
             default -> throw unknown("permission", tag);
         };
     }

@@ -3,7 +3,7 @@ package io.leme.store.consensus.groupcommit;
 import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowChange;
@@ -12,7 +12,7 @@ import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.consensus.EntryLog;
 import io.leme.store.consensus.EntryLog.Outcome;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.fairness.Requester;
@@ -43,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// and [#applied] on the apply thread. One lock guards the queue and the entries in flight. It is
 /// not held while an entry is encoded or submitted, or a caller answered. Callers are answered on
 /// [CompletionExecutors].
-public final class GroupCommit implements AuthoredProposer, Leadership.Listener, AutoCloseable {
+public final class GroupCommit implements AuthoredProposer, LeaderView.Listener, AutoCloseable {
     private static final Duration RESUBMIT_DELAY = Duration.ofMillis(20);
     private static final Duration TIMEOUT_CHECK = Duration.ofMillis(100);
 
@@ -52,7 +52,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     private static final Duration IDLE_FLOW = Duration.ofMillis(500);
 
     /// With room for the longest author, so that the size limit is the same for all callers.
-    private static final int ENVELOPE_OVERHEAD = 64 + Author.MAX_BYTES;
+    private static final int ENVELOPE_OVERHEAD = 64 + CommandAuthor.MAX_BYTES;
 
     private final long self;
     private final EntryLog log;
@@ -106,7 +106,7 @@ public final class GroupCommit implements AuthoredProposer, Leadership.Listener,
     }
 
     @Override
-    public CompletableFuture<Result> propose(Command command, Author author, Requester requester) {
+    public CompletableFuture<Result> propose(Command command, CommandAuthor author, Requester requester) {
         int bytes = EnvelopeCodec.encodedSize(command);
         // A standby has to take whatever its source has accepted.
         if (bytes > log.maxEntryBytes() - ENVELOPE_OVERHEAD

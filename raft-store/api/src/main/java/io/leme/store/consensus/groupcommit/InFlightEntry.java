@@ -1,7 +1,7 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.telemetry.CallStages;
@@ -55,10 +55,10 @@ final class InFlightEntry {
     /// @param timeMillis [Envelope#NO_TIME] for an envelope without time and authors
     Envelope envelope(long origin, long timeMillis) {
         var commands = new Command[proposals.size()];
-        var authors = new Author[commands.length];
+        var authors = new CommandAuthor[commands.length];
         for (int i = 0; i < commands.length; i++) {
             commands[i] = proposals.get(i).command();
-            authors[i] = timeMillis == Envelope.NO_TIME ? Author.NONE : proposals.get(i).author();
+            authors[i] = timeMillis == Envelope.NO_TIME ? CommandAuthor.NONE : proposals.get(i).author();
         }
         return new Envelope(origin, sequence, timeMillis, List.of(commands), List.of(authors));
     }

@@ -1,7 +1,7 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 import java.time.Duration;
 import java.util.OptionalLong;
@@ -10,7 +10,7 @@ import java.util.OptionalLong;
 /// `parseProposeCtxErr`).
 ///
 /// Threads: updated on the log's threads, read on any.
-public final class LeaderHistory implements Leadership.Listener {
+public final class LeaderHistory implements LeaderView.Listener {
     private final Ticker ticker;
     private final long suspectNanos;
     private volatile long foundNanos;

@@ -1,6 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
@@ -27,7 +27,7 @@ final class Proposal extends Write<Result> implements StageRecorder {
     /// @param lock guards the entry
     Proposal(
             Command command,
-            Author author,
+            CommandAuthor author,
             Requester requester,
             int bytes,
             Executor executor,
@@ -49,7 +49,7 @@ final class Proposal extends Write<Result> implements StageRecorder {
         return command;
     }
 
-    Author author() {
+    CommandAuthor author() {
         return author;
     }
 

@@ -2,9 +2,9 @@ package io.leme.store.command.codec;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -21,7 +21,7 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
@@ -53,7 +53,7 @@ public final class Samples {
         samples.put(
                 "publish-member",
                 new PublishMember(-5, "één", List.of("http://a:2380", "http://b:2380"), List.of()));
-        samples.put("switch-alarm", new SwitchAlarm(new Alarm(-3, Alarm.Kind.NO_SPACE), true));
+        samples.put("switch-alarm", new SwitchAlarm(new MemberAlarm(-3, MemberAlarm.Kind.NO_SPACE), true));
         samples.put("login", new Login("één", 7, "abcdefghABCDEFGH"));
         samples.put("on-behalf", new CallerCommand("zwei", 300, new Compact(5)));
         samples.put(
@@ -76,7 +76,7 @@ public final class Samples {
         samples.put(
                 "grant-permission",
                 new AuthChange.GrantPermission(
-                        "r", new Permission(Permission.Kind.READ_WRITE, range("a", "b"))));
+                        "r", new RolePermission(RolePermission.Kind.READ_WRITE, range("a", "b"))));
         samples.put(
                 "revoke-permission", new AuthChange.RevokePermission("r", KeyInterval.EVERYTHING));
         addFollowChanges(samples);
@@ -127,13 +127,13 @@ public final class Samples {
 
     /// An envelope of version 2 with no author, a new one, the same one, and none again.
     public static Envelope withTime() {
-        Author author = Author.of("s", "één", "c", "v", "a", "i");
+        CommandAuthor author = CommandAuthor.of("s", "één", "c", "v", "a", "i");
         return new Envelope(
                 -1,
                 0x0102_0304_0506_0708L,
                 1_800_000_000_000L,
                 List.of(new Compact(1), new Compact(2), new Compact(3), new Compact(4)),
-                List.of(Author.NONE, author, author, Author.NONE));
+                List.of(CommandAuthor.NONE, author, author, CommandAuthor.NONE));
     }
 
     private static Transaction txn() {

@@ -6,7 +6,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.ManualTimers;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
@@ -186,7 +186,7 @@ class FairProposalsTest {
     }
 
     private CompletableFuture<Result> propose(Command command, Requester call) {
-        return proposals.propose(command, Author.NONE, call);
+        return proposals.propose(command, CommandAuthor.NONE, call);
     }
 
     private void flood(Command command, int times) {

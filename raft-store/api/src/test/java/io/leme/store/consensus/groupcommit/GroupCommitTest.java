@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.ManualTimers;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Put;
@@ -150,7 +150,7 @@ class GroupCommitTest {
     @Test
     void theLargestRequestIsTheSameWithTheLongestAuthor() {
         String text = "x".repeat(1_000);
-        Author longest = Author.of(text, text, text, text, text, text);
+        CommandAuthor longest = CommandAuthor.of(text, text, text, text, text, text);
         int overhead = EnvelopeCodec.encodedSize(putOf(1 << 19)) - (1 << 19);
         timeMillis = 1_000;
 

@@ -8,7 +8,7 @@ import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
 import io.leme.store.consensus.CommittedEntry;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -18,7 +18,7 @@ final class ArrivalGap {
     private final ReplayedState state;
     private final long millis;
     private long lastIndex;
-    private Optional<Stamp> next = Optional.empty();
+    private Optional<RevisionStamp> next = Optional.empty();
     private boolean promoted;
 
     /// @param state of a standby, at the time `millis`
@@ -67,7 +67,7 @@ final class ArrivalGap {
             if (command instanceof FollowChange.Copy(_, FollowChange.Events _)) {
                 next =
                         Optional.of(
-                                new Stamp(
+                                new RevisionStamp(
                                         state.position().revision() + 1,
                                         envelope.timeMillis(),
                                         envelope.authors().get(i),

@@ -8,7 +8,7 @@ import io.leme.store.archive.format.LogSegment;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowChange;
@@ -20,7 +20,7 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
 import io.leme.store.mvcc.hash.StateHash;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StorageException;
@@ -106,7 +106,7 @@ final class ReplayedState implements AutoCloseable {
             return new Stamps(view)
                     .of(view.revision())
                     .filter(stamp -> !stamp.isLate())
-                    .map(Stamp::timeMillis)
+                    .map(RevisionStamp::timeMillis)
                     .orElse(Envelope.NO_TIME);
         }
     }
@@ -209,7 +209,7 @@ final class ReplayedState implements AutoCloseable {
             commands.set(
                     count - 1, new FollowChange.Copy(session, new FollowChange.Events(kept, true)));
         }
-        List<Author> authors =
+        List<CommandAuthor> authors =
                 envelopes.stream().flatMap(each -> each.authors().stream()).limit(count).toList();
         return ByteBuffer.wrap(
                 EnvelopeCodec.encode(new Envelope(0, 0, timeMillis, commands, authors)));

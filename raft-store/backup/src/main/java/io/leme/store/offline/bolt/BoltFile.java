@@ -34,8 +34,8 @@ public final class BoltFile {
     }
 
     /// The root bucket, which holds all others.
-    public Bucket root() {
-        return new Bucket(this, meta.root(), Optional.empty());
+    public BoltBucket root() {
+        return new BoltBucket(this, meta.root(), Optional.empty());
     }
 
     long sizeBytes() {

@@ -82,7 +82,7 @@ public final class BoltWriter {
     /// The root page, and a counter that etcd does not use.
     private static Bytes bucketHeader(long root) {
         return Bytes.wrap(
-                ByteBuffer.allocate(Bucket.HEADER_BYTES)
+                ByteBuffer.allocate(BoltBucket.HEADER_BYTES)
                         .order(ByteOrder.LITTLE_ENDIAN)
                         .putLong(root)
                         .array());

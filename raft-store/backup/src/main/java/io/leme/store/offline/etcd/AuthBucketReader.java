@@ -8,10 +8,10 @@ import io.leme.store.auth.Passwords;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Permission;
-import io.leme.store.command.Permission.Kind;
+import io.leme.store.command.RolePermission;
+import io.leme.store.command.RolePermission.Kind;
 import io.leme.store.offline.BadSnapshotException;
-import io.leme.store.offline.bolt.Bucket;
+import io.leme.store.offline.bolt.BoltBucket;
 import io.leme.wire.auth.UserAddOptions;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class AuthBucketReader {
 
     private AuthBucketReader() {}
 
-    static AuthState read(Bucket root) throws IOException {
+    static AuthState read(BoltBucket root) throws IOException {
         Map<Bytes, Bytes> settings = EtcdDatabase.rows(root, EtcdDatabase.AUTH);
         Bytes enabled = settings.getOrDefault(EtcdDatabase.AUTH_ENABLED, Bytes.EMPTY);
         Bytes revision = settings.get(EtcdDatabase.AUTH_REVISION);
@@ -46,7 +46,7 @@ final class AuthBucketReader {
                 roles(root));
     }
 
-    private static NavigableMap<String, AuthUser> users(Bucket root) throws IOException {
+    private static NavigableMap<String, AuthUser> users(BoltBucket root) throws IOException {
         NavigableMap<String, AuthUser> users = new TreeMap<>();
         EtcdDatabase.forEach(
                 root,
@@ -70,14 +70,14 @@ final class AuthBucketReader {
         return user.string(HASH).isEmpty() ? Passwords.LOCKED_HASH : user.string(HASH);
     }
 
-    private static NavigableMap<String, AuthRole> roles(Bucket root) throws IOException {
+    private static NavigableMap<String, AuthRole> roles(BoltBucket root) throws IOException {
         NavigableMap<String, AuthRole> roles = new TreeMap<>();
         EtcdDatabase.forEach(
                 root,
                 EtcdDatabase.ROLES,
                 (key, row) -> {
                     var fields = ProtobufFields.of(row);
-                    List<Permission> permissions = new ArrayList<>();
+                    List<RolePermission> permissions = new ArrayList<>();
                     for (ByteString each : fields.all(PERMISSIONS)) {
                         permissions.add(permission(io.leme.wire.auth.Permission.parseFrom(each)));
                     }
@@ -87,7 +87,7 @@ final class AuthBucketReader {
         return roles;
     }
 
-    private static Permission permission(io.leme.wire.auth.Permission permission)
+    private static RolePermission permission(io.leme.wire.auth.Permission permission)
             throws BadSnapshotException {
         Kind kind =
                 switch (permission.getPermType()) {
@@ -96,7 +96,7 @@ final class AuthBucketReader {
                     case READWRITE -> Kind.READ_WRITE;
                     case UNRECOGNIZED -> throw new BadSnapshotException("unknown permission type");
                 };
-        return new Permission(
+        return new RolePermission(
                 kind, new KeyInterval(bytes(permission.getKey()), bytes(permission.getRangeEnd())));
     }
 

@@ -10,7 +10,7 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.offline.BadSnapshotException;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.bolt.BoltFile;
-import io.leme.store.offline.bolt.Bucket;
+import io.leme.store.offline.bolt.BoltBucket;
 import io.leme.wire.kv.KeyValue;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -23,7 +23,7 @@ public final class EtcdContent {
     private static final int LEASE_TTL = 2;
     private static final int LEASE_REMAINING = 3;
 
-    private final Bucket root;
+    private final BoltBucket root;
     private long revision = StatePosition.FRESH.revision();
     private long bumpRevision;
 
@@ -31,7 +31,7 @@ public final class EtcdContent {
     /// @param bumpRevision of the empty row that etcd keeps after a restore with a bump, or 0
     public record End(long revision, long bumpRevision) {}
 
-    EtcdContent(Bucket root) {
+    EtcdContent(BoltBucket root) {
         this.root = root;
     }
 

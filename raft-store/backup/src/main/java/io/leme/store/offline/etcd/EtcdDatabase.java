@@ -1,8 +1,8 @@
 package io.leme.store.offline.etcd;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Alarm;
-import io.leme.store.offline.bolt.Bucket;
+import io.leme.store.command.MemberAlarm;
+import io.leme.store.offline.bolt.BoltBucket;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class EtcdDatabase {
     private EtcdDatabase() {}
 
     /// The number of an alarm's type.
-    static int alarmType(Alarm.Kind kind) {
+    static int alarmType(MemberAlarm.Kind kind) {
         return switch (kind) {
             case NO_SPACE -> 1;
             case CORRUPT -> 2;
@@ -38,15 +38,15 @@ final class EtcdDatabase {
     }
 
     /// The rows of a small bucket; none if it is missing.
-    static Map<Bytes, Bytes> rows(Bucket root, String name) throws IOException {
+    static Map<Bytes, Bytes> rows(BoltBucket root, String name) throws IOException {
         Map<Bytes, Bytes> rows = new HashMap<>();
         forEach(root, name, rows::put);
         return rows;
     }
 
     /// Visits the rows of a bucket, which may be missing.
-    static void forEach(Bucket root, String name, Bucket.Visitor visitor) throws IOException {
-        Optional<Bucket> bucket = root.bucket(name);
+    static void forEach(BoltBucket root, String name, BoltBucket.Visitor visitor) throws IOException {
+        Optional<BoltBucket> bucket = root.bucket(name);
         if (bucket.isPresent()) {
             bucket.get().forEach(visitor);
         }

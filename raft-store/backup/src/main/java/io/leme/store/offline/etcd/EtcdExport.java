@@ -7,8 +7,8 @@ import io.leme.store.auth.AuthTable;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Alarm;
-import io.leme.store.command.Permission;
+import io.leme.store.command.MemberAlarm;
+import io.leme.store.command.RolePermission;
 import io.leme.store.config.Release;
 import io.leme.store.lease.Lease;
 import io.leme.store.lease.LeaseReader;
@@ -90,7 +90,7 @@ public final class EtcdExport {
     }
 
     /// An alarm has member (1) and type (2), and is the key of its row.
-    private static Row alarm(Alarm alarm) {
+    private static Row alarm(MemberAlarm alarm) {
         int type = EtcdDatabase.alarmType(alarm.kind());
         return Row.of(new Message().number(1, alarm.member()).number(2, type).done(), Bytes.EMPTY);
     }
@@ -114,7 +114,7 @@ public final class EtcdExport {
     }
 
     /// A permission has type (1), key (2) and the end of its range (3).
-    private static Bytes permission(Permission permission) {
+    private static Bytes permission(RolePermission permission) {
         int type =
                 switch (permission.kind()) {
                     case READ -> 0;

@@ -7,7 +7,7 @@ import io.leme.store.auth.AuthTable;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.lease.LeaseTable;
 import io.leme.store.mvcc.revision.StatePosition;
@@ -15,7 +15,7 @@ import io.leme.store.offline.BadSnapshotException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.bolt.BoltFile;
-import io.leme.store.offline.bolt.Bucket;
+import io.leme.store.offline.bolt.BoltBucket;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
@@ -104,12 +104,12 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
     }
 
     /// Copies the alarms. The key of a row is a protobuf message with member (1) and type (2).
-    private static void copyAlarms(Bucket root, IndexedBatch rows) throws IOException {
+    private static void copyAlarms(BoltBucket root, IndexedBatch rows) throws IOException {
         for (Bytes key : EtcdDatabase.rows(root, EtcdDatabase.ALARMS).keySet()) {
             var alarm = ProtobufFields.of(key);
-            for (Alarm.Kind kind : Alarm.Kind.values()) {
+            for (MemberAlarm.Kind kind : MemberAlarm.Kind.values()) {
                 if (alarm.number(ALARM_TYPE) == EtcdDatabase.alarmType(kind)) {
-                    var raised = new Alarm(alarm.number(ALARM_MEMBER), kind);
+                    var raised = new MemberAlarm(alarm.number(ALARM_MEMBER), kind);
                     AlarmTable.put(rows, new SwitchAlarm(raised, true));
                 }
             }

@@ -20,7 +20,7 @@ import io.leme.store.archive.restore.RestorePoint.End;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
@@ -304,7 +304,7 @@ final class PointInTimeRestoreTest {
         assertThat(restore(new AtTime(17_000)).revision()).isEqualTo(26);
         assertThat(lines).anyMatch(line -> line.contains("may have had revisions after 26"));
 
-        sample.append(19_000, events(true, event(27, 0)), Author.late(2000));
+        sample.append(19_000, events(true, event(27, 0)), CommandAuthor.late(2000));
 
         assertRefused(new AtTime(17_000), "behind its source", "--at-revision");
         assertThat(restore(new AtTime(16_999)).revision()).isEqualTo(26);

@@ -15,7 +15,7 @@ import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.base.ManualTicker;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.Envelope;
@@ -113,7 +113,7 @@ public final class SampleArchive {
                         time,
                         time,
                         List.of(commands),
-                        Collections.nCopies(commands.length, Author.NONE)));
+                        Collections.nCopies(commands.length, CommandAuthor.NONE)));
     }
 
     void writeSegment(int first, int last, long writerTerm) throws IOException {
@@ -136,10 +136,10 @@ public final class SampleArchive {
 
     /// Adds an entry after the head, in a segment of its own.
     void append(long time, Command command) throws IOException {
-        append(time, command, Author.NONE);
+        append(time, command, CommandAuthor.NONE);
     }
 
-    void append(long time, Command command, Author author) throws IOException {
+    void append(long time, Command command, CommandAuthor author) throws IOException {
         var envelope = new Envelope(1, time, time, List.of(command), List.of(author));
         int index = log.size();
         log.add(

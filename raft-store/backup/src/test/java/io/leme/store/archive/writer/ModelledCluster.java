@@ -8,7 +8,7 @@ import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.GrantLease;
@@ -184,7 +184,7 @@ final class ModelledCluster implements ArchiveSource, CommittedLog, AutoCloseabl
                                         random.nextLong(),
                                         clock(),
                                         List.of(command),
-                                        List.of(Author.NONE)))));
+                                        List.of(CommandAuthor.NONE)))));
     }
 
     private void append(ByteBuffer envelopes) {

@@ -31,7 +31,7 @@ class BoltWriterTest {
         Path file = write(Map.of("full", rows::forEach, "empty", sink -> {}));
 
         try (Arena arena = Arena.ofConfined()) {
-            Bucket root = BoltFile.map(file, Files.size(file), arena).root();
+            BoltBucket root = BoltFile.map(file, Files.size(file), arena).root();
             assertThat(read(root, "full")).isEqualTo(pairs(rows));
             assertThat(read(root, "empty")).isEmpty();
         }
@@ -141,7 +141,7 @@ class BoltWriterTest {
         return file;
     }
 
-    private static List<List<Bytes>> read(Bucket root, String name) throws IOException {
+    private static List<List<Bytes>> read(BoltBucket root, String name) throws IOException {
         List<List<Bytes>> rows = new ArrayList<>();
         root.bucket(name).orElseThrow().forEach((key, value) -> rows.add(List.of(key, value)));
         return rows;

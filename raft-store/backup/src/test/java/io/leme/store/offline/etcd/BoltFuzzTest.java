@@ -9,12 +9,12 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.Range;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.mvcc.ReadView;
@@ -61,9 +61,9 @@ class BoltFuzzTest implements FuzzTarget {
                     new AuthChange.AddUser("user", "hash"),
                     new AuthChange.AddRole("role"),
                     new AuthChange.GrantPermission(
-                            "role", new Permission(Permission.Kind.READ, KeyInterval.EVERYTHING)),
+                            "role", new RolePermission(RolePermission.Kind.READ, KeyInterval.EVERYTHING)),
                     new AuthChange.GrantRole("user", "role"),
-                    new SwitchAlarm(new Alarm(1, Alarm.Kind.NO_SPACE), true));
+                    new SwitchAlarm(new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE), true));
             try (ReadView view = state.applier().open()) {
                 EtcdExport.of(view.rows()).writeTo(file);
             }

@@ -9,14 +9,14 @@ import io.leme.store.apply.StateRestore;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.MetaChange.RaiseFormat;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.offline.SnapshotFile;
@@ -193,8 +193,8 @@ class EtcdExportTest {
 
     @Test
     void usersRolesAndAlarmsComeBack() throws IOException {
-        var everything = new Permission(Permission.Kind.READ, KeyInterval.EVERYTHING);
-        var one = new Permission(Permission.Kind.WRITE, KeyInterval.single(Bytes.utf8("a")));
+        var everything = new RolePermission(RolePermission.Kind.READ, KeyInterval.EVERYTHING);
+        var one = new RolePermission(RolePermission.Kind.WRITE, KeyInterval.single(Bytes.utf8("a")));
         state.apply(
                 new AuthChange.AddUser("root", "a hash"),
                 new AuthChange.GrantRole("root", "root"),
@@ -205,8 +205,8 @@ class EtcdExportTest {
                 new AuthChange.GrantPermission("reader", everything),
                 new AuthChange.GrantPermission("reader", one),
                 new AuthChange.GrantRole("\uFF21", "reader"),
-                new SwitchAlarm(new Alarm(-1, Alarm.Kind.NO_SPACE), true),
-                new SwitchAlarm(new Alarm(0, Alarm.Kind.CORRUPT), true),
+                new SwitchAlarm(new MemberAlarm(-1, MemberAlarm.Kind.NO_SPACE), true),
+                new SwitchAlarm(new MemberAlarm(0, MemberAlarm.Kind.CORRUPT), true),
                 new AuthChange.Enable());
         assertThat(state.applier().auth().enabled()).isTrue();
         assertThat(state.applier().alarms()).hasSize(2);

@@ -1,6 +1,6 @@
 package io.leme.store.ratis.append;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.ratis.append.NetworkDelay.Route;
@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 /// The members that an entry of this member has to reach now. A leader's entry goes to enough
 /// voters for a quorum. A follower's goes to the leader, and takes about as long again if the
 /// follower has to be told of the commit.
-public record EntryRoute(Leadership leadership, Membership membership, FollowerCommit commits)
+public record EntryRoute(LeaderView leadership, Membership membership, FollowerCommit commits)
         implements Supplier<Route> {
     @Override
     public Route get() {

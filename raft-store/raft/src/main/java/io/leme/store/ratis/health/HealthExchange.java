@@ -1,7 +1,7 @@
 package io.leme.store.ratis.health;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Voter;
 import io.leme.store.error.StoreErrorException;
@@ -32,7 +32,7 @@ public final class HealthExchange {
 
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(7);
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Membership membership;
     private final Voter voter;
     private final PeerChannels channels;
@@ -45,7 +45,7 @@ public final class HealthExchange {
     /// @param clock stands still while this member reads no messages, so that its own stall is not
     ///   taken for the silence of others
     public HealthExchange(
-            Leadership leadership,
+            LeaderView leadership,
             Membership membership,
             Voter voter,
             PeerChannels channels,

@@ -1,7 +1,7 @@
 package io.leme.store.ratis.leadership;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.ratis.peer.PeerTraffic;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 public final class PeerActivity {
     private final PeerTraffic traffic;
     private final FollowerObserver observer;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Ticker ticker;
     private final long silenceNanos;
     private OptionalLong lastLeader = OptionalLong.empty();
@@ -25,7 +25,7 @@ public final class PeerActivity {
     public PeerActivity(
             PeerTraffic traffic,
             FollowerObserver observer,
-            Leadership leadership,
+            LeaderView leadership,
             Ticker ticker,
             Duration silence) {
         this.traffic = traffic;

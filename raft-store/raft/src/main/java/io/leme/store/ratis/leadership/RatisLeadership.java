@@ -1,6 +1,6 @@
 package io.leme.store.ratis.leadership;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 import io.leme.store.ratis.config.PeerIds;
 import java.time.Duration;
@@ -15,12 +15,12 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// [Leadership] as Ratis knows it.
+/// [LeaderView] as Ratis knows it.
 ///
 /// Listeners are told of changes, and a new listener of the present state at once: a single member
 /// is elected before anybody listens, and only once. [#refresh] is called on Ratis' events and on
 /// every tick, because Ratis has no event for "no leader is known".
-public final class RatisLeadership implements Leadership {
+public final class RatisLeadership implements LeaderView {
     private static final Logger LOG = LoggerFactory.getLogger(RatisLeadership.class);
 
     private final long self;

@@ -2,7 +2,7 @@ package io.leme.store.ratis.leadership;
 
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.Health.Verdict;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -27,7 +27,7 @@ public final class SickLeader {
     /// Rounds for which a member that has stepped aside may still lead.
     private static final int HANDOVER_ROUNDS = 4;
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Supplier<Verdict> health;
     private final QuorumWatchdog watchdog;
     private final Ticker clock;
@@ -38,7 +38,7 @@ public final class SickLeader {
     private long asideRounds;
 
     public SickLeader(
-            Leadership leadership,
+            LeaderView leadership,
             Supplier<Verdict> health,
             QuorumWatchdog watchdog,
             Ticker clock,

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// Calls the other members, each at its latest address and on one connection.
 ///
 /// Replies complete on the event loop that reads them: continuations must not block.
-public final class PeerChannels implements AutoCloseable, Leadership.Listener {
+public final class PeerChannels implements AutoCloseable, LeaderView.Listener {
     /// Larger requests get a stream of their own, because they would delay the others.
     private static final int MAX_SHARED_BYTES = 256 << 10;
 

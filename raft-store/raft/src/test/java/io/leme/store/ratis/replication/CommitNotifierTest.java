@@ -4,7 +4,7 @@ import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.error.GrpcCode;
@@ -41,10 +41,10 @@ class CommitNotifierTest {
     void aFollowerCommitsTheVeryEntryThatItWasToldOfAndAllBefore() throws IOException {
         try (Cluster cluster = Cluster.start(directory, 3);
                 ScriptedLeader leader = new ScriptedLeader(cluster, 2, 1)) {
-            Leadership follower = cluster.node(1).log().leadership();
+            LeaderView follower = cluster.node(1).log().leadership();
             var before = cluster.leader();
             get(before.submit("before"));
-            Leadership first = before.log().leadership();
+            LeaderView first = before.log().leadership();
             TermIndex last = TermIndex.valueOf(first.term(), first.committedIndex());
             Cluster.eventually(
                     "it has all entries", () -> follower.committedIndex() >= last.getIndex());

@@ -8,14 +8,14 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the [Author] to the context of the calls that can make revisions, where [CallerProposer]
+/// Adds the [CommandAuthor] to the context of the calls that can make revisions, where [CallerProposer]
 /// finds it. A call without an author costs one lookup in its metadata.
 public final class AuthorInterceptor implements ServerInterceptor {
     /// For whom the caller writes, as a message `lemepb.Author`.
@@ -27,8 +27,8 @@ public final class AuthorInterceptor implements ServerInterceptor {
     private static final Metadata.Key<byte[]> FORWARDED =
             Metadata.Key.of("leme-forwarded-author-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
-    private static final Context.Key<Author> CURRENT =
-            Context.keyWithDefault("author", Author.NONE);
+    private static final Context.Key<CommandAuthor> CURRENT =
+            Context.keyWithDefault("author", CommandAuthor.NONE);
 
     private static final Set<String> WRITING_METHODS =
             Set.of(
@@ -43,9 +43,9 @@ public final class AuthorInterceptor implements ServerInterceptor {
                     "v3electionpb.Election/Proclaim",
                     "v3electionpb.Election/Resign");
 
-    private final BiFunction<ServerCall<?, ?>, Metadata, Author> authors;
+    private final BiFunction<ServerCall<?, ?>, Metadata, CommandAuthor> authors;
 
-    private AuthorInterceptor(BiFunction<ServerCall<?, ?>, Metadata, Author> authors) {
+    private AuthorInterceptor(BiFunction<ServerCall<?, ?>, Metadata, CommandAuthor> authors) {
         this.authors = authors;
     }
 
@@ -66,16 +66,16 @@ public final class AuthorInterceptor implements ServerInterceptor {
     public static AuthorInterceptor forForwardedCalls() {
         return new AuthorInterceptor((_, metadata) -> {
             byte[] forwarded = metadata.get(FORWARDED);
-            return forwarded == null ? Author.NONE : new Author(Bytes.wrap(forwarded));
+            return forwarded == null ? CommandAuthor.NONE : new CommandAuthor(Bytes.wrap(forwarded));
         });
     }
 
     /// The author of the current call, with the common name as its store user.
-    static Author current() {
+    static CommandAuthor current() {
         return CURRENT.get();
     }
 
-    static void forward(Author author, Metadata metadata) {
+    static void forward(CommandAuthor author, Metadata metadata) {
         if (!author.isNone()) {
             metadata.put(FORWARDED, author.encoded().unsafeArray());
         }
@@ -85,7 +85,7 @@ public final class AuthorInterceptor implements ServerInterceptor {
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata metadata, ServerCallHandler<ReqT, RespT> next) {
         boolean writes = WRITING_METHODS.contains(call.getMethodDescriptor().getFullMethodName());
-        Author author = writes ? authors.apply(call, metadata) : Author.NONE;
+        CommandAuthor author = writes ? authors.apply(call, metadata) : CommandAuthor.NONE;
         return author.isNone()
                 ? next.startCall(call, metadata)
                 : Contexts.interceptCall(
@@ -93,13 +93,13 @@ public final class AuthorInterceptor implements ServerInterceptor {
     }
 
     /// A header that cannot be parsed counts as none, because a write does not depend on it.
-    private static Author author(String commonName, byte @Nullable [] header) {
+    private static CommandAuthor author(String commonName, byte @Nullable [] header) {
         if (header == null) {
-            return Author.ofStoreUser(commonName);
+            return CommandAuthor.ofStoreUser(commonName);
         }
         try {
             var told = io.leme.wire.history.Author.parseFrom(header);
-            return Author.of(
+            return CommandAuthor.of(
                     commonName,
                     told.getUser(),
                     told.getClient(),
@@ -107,7 +107,7 @@ public final class AuthorInterceptor implements ServerInterceptor {
                     told.getAuditId(),
                     told.getImpersonator());
         } catch (InvalidProtocolBufferException malformed) {
-            return Author.ofStoreUser(commonName);
+            return CommandAuthor.ofStoreUser(commonName);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.leme.store.rpc.call;
 
 import io.leme.store.auth.CallerIdentity;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Login;
@@ -35,7 +35,7 @@ public final class CallerProposer implements Proposer {
     /// A proposer bound to the user of the current call. It may also be used when the call has
     /// moved to another thread.
     public Proposer bound() {
-        Author author = AuthorInterceptor.current();
+        CommandAuthor author = AuthorInterceptor.current();
         if (!callers.isAuthOn()) {
             Requester requester = requesters.current("");
             return command -> proposer.propose(command, author, requester);
@@ -43,7 +43,7 @@ public final class CallerProposer implements Proposer {
         try {
             CallerIdentity user = CallerCredentials.caller(callers).identity();
             Requester requester = requesters.current(user.user());
-            Author authenticated =
+            CommandAuthor authenticated =
                     user.user().isEmpty() ? author : author.withStoreUser(user.user());
             return command ->
                     proposer.propose(

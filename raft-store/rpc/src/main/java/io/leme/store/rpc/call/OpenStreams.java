@@ -2,7 +2,7 @@ package io.leme.store.rpc.call;
 
 import io.grpc.Status;
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 import java.time.Duration;
 import java.util.Set;
@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 /// client requires a leader (metadata `hasleader`) also ends when there has been no leader for
 /// three election timeouts.
 public final class OpenStreams {
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Ticker ticker;
     private final Supplier<Staleness> staleness;
     private final long leaderTimeoutNanos;
@@ -33,7 +33,7 @@ public final class OpenStreams {
     }
 
     public OpenStreams(
-            Leadership leadership,
+            LeaderView leadership,
             Ticker ticker,
             Duration electionTimeout,
             Supplier<Staleness> staleness) {

@@ -6,7 +6,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 
 /// Refuses calls whose client requires a leader (metadata `hasleader: true`) while there is none.
@@ -17,9 +17,9 @@ public final class RequireLeaderInterceptor implements ServerInterceptor {
     private static final Context.Key<Boolean> REQUIRED =
             Context.keyWithDefault("require leader", false);
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
 
-    public RequireLeaderInterceptor(Leadership leadership) {
+    public RequireLeaderInterceptor(LeaderView leadership) {
         this.leadership = leadership;
     }
 

@@ -6,7 +6,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.DeleteRange;
-import io.leme.store.command.Permission;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Range.RevisionBounds;
@@ -211,15 +211,15 @@ public final class RequestConverter {
         public void write(ByteBuffer value) {}
     }
 
-    public static Permission permission(io.leme.wire.auth.Permission permission) {
-        Permission.Kind kind =
+    public static RolePermission permission(io.leme.wire.auth.Permission permission) {
+        RolePermission.Kind kind =
                 switch (permission.getPermType()) {
-                    case READ -> Permission.Kind.READ;
-                    case WRITE -> Permission.Kind.WRITE;
-                    case READWRITE -> Permission.Kind.READ_WRITE;
+                    case READ -> RolePermission.Kind.READ;
+                    case WRITE -> RolePermission.Kind.WRITE;
+                    case READWRITE -> RolePermission.Kind.READ_WRITE;
                     case UNRECOGNIZED ->
                             throw new StoreErrorException(StoreError.INVALID_AUTH_MANAGEMENT);
                 };
-        return new Permission(kind, keyRange(permission.getKey(), permission.getRangeEnd()));
+        return new RolePermission(kind, keyRange(permission.getKey(), permission.getRangeEnd()));
     }
 }

@@ -58,7 +58,7 @@ public final class ResponseConverter {
         return CompactionResponse.newBuilder().setHeader(headers.at(revision)).build();
     }
 
-    public static Permission permission(io.leme.store.command.Permission permission) {
+    public static Permission permission(io.leme.store.command.RolePermission permission) {
         Permission.Type type =
                 switch (permission.kind()) {
                     case READ -> Permission.Type.READ;

@@ -1,6 +1,6 @@
 package io.leme.store.rpc.convert;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.wire.rpc.ResponseHeader;
@@ -8,10 +8,10 @@ import io.leme.wire.rpc.ResponseHeader;
 /// Creates response headers, which state cluster, member, revision and Raft term.
 public final class ResponseHeaderFactory {
     private final long clusterId;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final ReadViewSource views;
 
-    public ResponseHeaderFactory(long clusterId, Leadership leadership, ReadViewSource views) {
+    public ResponseHeaderFactory(long clusterId, LeaderView leadership, ReadViewSource views) {
         this.clusterId = clusterId;
         this.leadership = leadership;
         this.views = views;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.util.RawValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Envelope;
@@ -98,7 +98,7 @@ public final class EntryLines {
     private static Map<String, String> stamp(Envelope envelope, int command) {
         Map<String, String> fields = new LinkedHashMap<>();
         if (envelope.timeMillis() != Envelope.NO_TIME) {
-            Author author = envelope.authors().get(command);
+            CommandAuthor author = envelope.authors().get(command);
             if (envelope.timeMillis() != Envelope.UNKNOWN_TIME) {
                 fields.put("time", TIME.format(Instant.ofEpochMilli(envelope.timeMillis())));
             }

@@ -3,13 +3,13 @@ package io.leme.store.rpc.history;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ChangePage;
 import io.leme.store.mvcc.ChangePage.StampedEvent;
 import io.leme.store.mvcc.ChangeQuery;
 import io.leme.store.mvcc.EventPosition;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.rpc.convert.RequestConverter;
@@ -106,8 +106,8 @@ final class ChangeConverter {
         return message.build();
     }
 
-    private static io.leme.wire.history.Stamp withAuthor(Stamp stamp) {
-        Author author = stamp.author();
+    private static io.leme.wire.history.Stamp withAuthor(RevisionStamp stamp) {
+        CommandAuthor author = stamp.author();
         return withoutAuthor(stamp)
                 .setStoreUser(author.storeUser())
                 .setAuthor(
@@ -120,7 +120,7 @@ final class ChangeConverter {
                 .build();
     }
 
-    static io.leme.wire.history.Stamp.Builder withoutAuthor(Stamp stamp) {
+    static io.leme.wire.history.Stamp.Builder withoutAuthor(RevisionStamp stamp) {
         return io.leme.wire.history.Stamp.newBuilder()
                 .setTimeMillis(stamp.timeMillis())
                 .setLate(stamp.isLate())

@@ -2,7 +2,7 @@ package io.leme.store.rpc.history;
 
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.wire.history.LocateRequest;
 import io.leme.wire.history.LocateResponse;
 import io.leme.wire.history.Moment;
@@ -48,13 +48,13 @@ final class Locations {
     }
 
     /// The oldest revision after which at most `bytes` of history were written.
-    private static Optional<Stamp> followedBy(long bytes, Stamps stamps) {
+    private static Optional<RevisionStamp> followedBy(long bytes, Stamps stamps) {
         if (bytes < 0) {
             return Optional.empty();
         }
         return stamps.newest()
                 .flatMap(newest -> {
-                    Optional<Stamp> tooOld =
+                    Optional<RevisionStamp> tooOld =
                             stamps.atHistoryBytes(newest.historyBytes() - bytes - 1);
                     return tooOld.isEmpty()
                             ? stamps.oldest()
@@ -68,7 +68,7 @@ final class Locations {
                 .orElseGet(() -> Moment.newBuilder().setRevision(revision).build());
     }
 
-    private static Moment moment(Stamp stamp) {
+    private static Moment moment(RevisionStamp stamp) {
         return Moment.newBuilder()
                 .setRevision(stamp.revision())
                 .setStamp(ChangeConverter.withoutAuthor(stamp))

@@ -233,7 +233,7 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
     public void roleGrantPermission(
             AuthRoleGrantPermissionRequest request,
             StreamObserver<AuthRoleGrantPermissionResponse> observer) {
-        io.leme.store.command.Permission permission;
+        io.leme.store.command.RolePermission permission;
         try {
             permission = permission(request);
         } catch (StoreErrorException wrong) {
@@ -318,7 +318,7 @@ public final class AuthService extends AuthGrpc.AuthImplBase {
     }
 
     /// Refuses unknown permission types. etcd accepts them, and they allow nothing.
-    private static io.leme.store.command.Permission permission(
+    private static io.leme.store.command.RolePermission permission(
             AuthRoleGrantPermissionRequest request) {
         if (!request.hasPerm()) {
             throw new StoreErrorException(StoreError.PERMISSION_NOT_GIVEN);

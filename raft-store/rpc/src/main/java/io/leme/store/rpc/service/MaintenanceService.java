@@ -4,7 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.StreamObserver;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.config.Release;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -89,7 +89,7 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
         Responder.send(alarms(request), this::alarms, observer);
     }
 
-    private CompletableFuture<List<Alarm>> alarms(AlarmRequest request) {
+    private CompletableFuture<List<MemberAlarm>> alarms(AlarmRequest request) {
         AlarmType type = request.getAlarm();
         return switch (request.getAction()) {
             case GET ->
@@ -105,16 +105,16 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
         };
     }
 
-    private CompletableFuture<List<Alarm>> change(AlarmRequest request, boolean raise) {
+    private CompletableFuture<List<MemberAlarm>> change(AlarmRequest request, boolean raise) {
         long member = request.getMemberID();
         return switch (request.getAlarm()) {
-            case NOSPACE -> alarms.change(new Alarm(member, Alarm.Kind.NO_SPACE), raise);
-            case CORRUPT -> alarms.change(new Alarm(member, Alarm.Kind.CORRUPT), raise);
+            case NOSPACE -> alarms.change(new MemberAlarm(member, MemberAlarm.Kind.NO_SPACE), raise);
+            case CORRUPT -> alarms.change(new MemberAlarm(member, MemberAlarm.Kind.CORRUPT), raise);
             case NONE, UNRECOGNIZED -> CompletableFuture.completedFuture(List.of());
         };
     }
 
-    private AlarmResponse alarms(List<Alarm> alarms) {
+    private AlarmResponse alarms(List<MemberAlarm> alarms) {
         AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(headers.current());
         alarms.forEach(alarm ->
                 response.addAlarms(
@@ -124,7 +124,7 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
         return response.build();
     }
 
-    private static AlarmType type(Alarm alarm) {
+    private static AlarmType type(MemberAlarm alarm) {
         return AlarmType.valueOf(alarm.kind().etcdName());
     }
 

@@ -2,7 +2,7 @@ package io.leme.store.rpc.telemetry;
 
 import io.grpc.Status;
 import io.leme.store.base.Ticker;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.telemetry.CallStages.Stage;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class SlowCallLog {
 
     /// Writes to this member's log.
     public static SlowCallLog logged(
-            Ticker ticker, Duration expected, CurrentStages current, Leadership leadership) {
+            Ticker ticker, Duration expected, CurrentStages current, LeaderView leadership) {
         return new SlowCallLog(
                 ticker,
                 expected,

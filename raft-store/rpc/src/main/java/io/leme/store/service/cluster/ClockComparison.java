@@ -1,6 +1,6 @@
 package io.leme.store.service.cluster;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.service.cluster.RevisionClock.Confirmed;
 import io.leme.store.service.cluster.RevisionClock.Reading;
@@ -34,7 +34,7 @@ public final class ClockComparison {
     static final long MAX_LAG_MILLIS = 10_000;
 
     private final RevisionClock clock;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Supplier<List<Long>> voters;
     private final PeerCalls peers;
     private @Nullable Round round;
@@ -44,7 +44,7 @@ public final class ClockComparison {
     /// @param voters the ids of the members that are not learners
     public ClockComparison(
             RevisionClock clock,
-            Leadership leadership,
+            LeaderView leadership,
             Supplier<List<Long>> voters,
             PeerCalls peers) {
         this.clock = clock;

@@ -2,7 +2,7 @@ package io.leme.store.service.cluster;
 
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.Result;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.ReadIndex;
@@ -30,7 +30,7 @@ public final class FormatUpgrade {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final Formats formats;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Supplier<List<Long>> members;
     private final PeerCalls peers;
     private final ReadIndex readIndex;
@@ -54,7 +54,7 @@ public final class FormatUpgrade {
     /// @param proposer proposes for the member itself, not for a client
     public FormatUpgrade(
             Formats formats,
-            Leadership leadership,
+            LeaderView leadership,
             Supplier<List<Long>> members,
             PeerCalls peers,
             ReadIndex readIndex,

@@ -1,7 +1,7 @@
 package io.leme.store.service.cluster;
 
 import io.leme.store.apply.MemberRecord;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.StoreError;
 import java.nio.ByteBuffer;
@@ -17,12 +17,12 @@ final class MemberProbe {
     private static final byte PROGRESS = 20;
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final PeerCalls peers;
     private final LongToDoubleFunction progress;
 
     /// @param progress the part of the log that a follower has, where this member leads
-    MemberProbe(Leadership leadership, PeerCalls peers, LongToDoubleFunction progress) {
+    MemberProbe(LeaderView leadership, PeerCalls peers, LongToDoubleFunction progress) {
         this.leadership = leadership;
         this.peers = peers;
         this.progress = progress;

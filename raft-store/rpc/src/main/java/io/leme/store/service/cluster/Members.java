@@ -6,7 +6,7 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.Result;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.SocketUrl;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
@@ -91,7 +91,7 @@ public final class Members {
             Supplier<MemberRegistry> registry,
             ReadIndex readIndex,
             Supplier<Proposer> proposers,
-            Leadership leadership,
+            LeaderView leadership,
             PeerCalls peers,
             Membership log) {
         this.log = log;

@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toSet;
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
 import io.leme.store.config.SocketUrl;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
 import java.net.URI;
@@ -37,7 +37,7 @@ public final class RaftMembershipReconciler {
     private final Members members;
     private final Supplier<MemberRegistry> registry;
     private final Membership membership;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Executor runner;
 
     /// The member of the pending change, or 0.
@@ -54,7 +54,7 @@ public final class RaftMembershipReconciler {
             Members members,
             Supplier<MemberRegistry> registry,
             Membership membership,
-            Leadership leadership,
+            LeaderView leadership,
             Executor runner) {
         this.runner = runner;
         this.members = members;

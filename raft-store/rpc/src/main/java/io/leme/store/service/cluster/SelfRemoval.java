@@ -1,7 +1,7 @@
 package io.leme.store.service.cluster;
 
 import io.leme.store.apply.MemberRegistry;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.PeerCalls;
 import java.nio.ByteBuffer;
@@ -35,7 +35,7 @@ public final class SelfRemoval {
     private final Members members;
     private final Supplier<MemberRegistry> registry;
     private final Membership membership;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final PeerCalls peers;
     private final Supplier<Set<Long>> others;
     private final CompletableFuture<Void> completed = new CompletableFuture<>();
@@ -45,7 +45,7 @@ public final class SelfRemoval {
     /// @param reconciler tells removed members, where this one leads, whether they may stop
     /// @param others the members with an address, which the state may not know yet
     public SelfRemoval(
-            Leadership leadership,
+            LeaderView leadership,
             Members members,
             Supplier<MemberRegistry> registry,
             Membership membership,

@@ -2,7 +2,7 @@ package io.leme.store.service.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.consensus.PeerCalls;
@@ -29,7 +29,7 @@ public final class StatusExchange {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final int RUNS_BETWEEN_REPORTS = 5;
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Voter voter;
     private final Membership membership;
     private final PeerCalls peers;
@@ -38,7 +38,7 @@ public final class StatusExchange {
     private long runsWithoutLeader;
 
     public StatusExchange(
-            Leadership leadership,
+            LeaderView leadership,
             Voter voter,
             Membership membership,
             PeerCalls peers,

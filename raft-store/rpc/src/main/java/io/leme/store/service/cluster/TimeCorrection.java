@@ -2,11 +2,11 @@ package io.leme.store.service.cluster;
 
 import io.leme.store.apply.Applier;
 import io.leme.store.command.MetaChange.SetTimeBack;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.storage.StateFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,7 +32,7 @@ public final class TimeCorrection {
     private static final long MAX_WAIT_MILLIS = Duration.ofDays(1).toMillis();
 
     private final RevisionClock clock;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Applier state;
     private final Proposer proposer;
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
@@ -46,7 +46,7 @@ public final class TimeCorrection {
 
     /// @param proposer proposes for the member itself, not for a client
     public TimeCorrection(
-            RevisionClock clock, Leadership leadership, Applier state, Proposer proposer) {
+            RevisionClock clock, LeaderView leadership, Applier state, Proposer proposer) {
         this.clock = clock;
         this.leadership = leadership;
         this.state = state;
@@ -90,7 +90,7 @@ public final class TimeCorrection {
         }
         try (ReadView view = state.open()) {
             var stamps = new Stamps(view);
-            Optional<Stamp> future = stamps.afterTime(now.wallMillis());
+            Optional<RevisionStamp> future = stamps.afterTime(now.wallMillis());
             if (future.isEmpty()) {
                 return true;
             }

@@ -2,7 +2,7 @@ package io.leme.store.service.maintenance;
 
 import io.leme.store.command.Compact;
 import io.leme.store.config.AutoCompaction;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Proposer;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -27,7 +27,7 @@ public final class AutoCompactor {
 
     private final AutoCompaction mode;
     private final LongSupplier revision;
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Proposer proposer;
     private final ArrayDeque<Long> notes = new ArrayDeque<>();
     private int notesSinceCompaction;
@@ -35,7 +35,7 @@ public final class AutoCompactor {
     private volatile boolean failed;
 
     public AutoCompactor(
-            AutoCompaction mode, LongSupplier revision, Leadership leadership, Proposer proposer) {
+            AutoCompaction mode, LongSupplier revision, LeaderView leadership, Proposer proposer) {
         this.mode = mode;
         this.revision = revision;
         this.leadership = leadership;

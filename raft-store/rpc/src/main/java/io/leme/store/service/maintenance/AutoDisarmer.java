@@ -1,7 +1,7 @@
 package io.leme.store.service.maintenance;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -17,7 +17,7 @@ public final class AutoDisarmer {
     private static final Logger LOG = LoggerFactory.getLogger(AutoDisarmer.class);
     private static final long SHORTEST_REST_NANOS = Duration.ofSeconds(2).toNanos();
 
-    private final Alarm alarm;
+    private final MemberAlarm alarm;
     private final Alarms alarms;
     private final SpaceQuota quota;
     private final Supplier<CompletableFuture<Void>> reclaim;
@@ -32,7 +32,7 @@ public final class AutoDisarmer {
             SpaceQuota quota,
             Supplier<CompletableFuture<Void>> reclaim,
             Ticker ticker) {
-        this.alarm = new Alarm(member, Alarm.Kind.NO_SPACE);
+        this.alarm = new MemberAlarm(member, MemberAlarm.Kind.NO_SPACE);
         this.alarms = alarms;
         this.quota = quota;
         this.reclaim = reclaim;

@@ -1,7 +1,7 @@
 package io.leme.store.service.maintenance;
 
-import io.leme.store.command.Alarm;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.command.MemberAlarm;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.service.maintenance.MemberHashes.Hash;
 import java.util.Collections;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
     private static final long WHOLE_CLUSTER = 0;
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Supplier<List<Long>> members;
     private final MemberHashes hashes;
     private final Alarms alarms;
@@ -38,7 +38,7 @@ public final class CorruptionCheck {
 
     /// @param members the ids of all members, with this one
     public CorruptionCheck(
-            Leadership leadership,
+            LeaderView leadership,
             Supplier<List<Long>> members,
             MemberHashes hashes,
             Alarms alarms) {
@@ -134,7 +134,7 @@ public final class CorruptionCheck {
                         hash.revision()));
         return CompletableFuture.allOf(
                 suspects(found, clusterSize).stream()
-                        .map(member -> new Alarm(member, Alarm.Kind.CORRUPT))
+                        .map(member -> new MemberAlarm(member, MemberAlarm.Kind.CORRUPT))
                         .filter(alarm -> !alarms.known().contains(alarm))
                         .map(alarm -> alarms.change(alarm, true))
                         .toArray(CompletableFuture<?>[]::new));

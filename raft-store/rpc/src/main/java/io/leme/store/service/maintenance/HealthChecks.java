@@ -1,9 +1,9 @@
 package io.leme.store.service.maintenance;
 
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.consensus.Health.Part;
 import io.leme.store.consensus.Health.Verdict;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.ReadIndex;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 public final class HealthChecks {
     private static final Optional<String> HEALTHY = Optional.empty();
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final ReadIndex readIndex;
     private final ReadViewSource views;
     private final Duration timeout;
@@ -32,10 +32,10 @@ public final class HealthChecks {
 
     /// The alarms of the cluster, whether this member is a learner, and the verdict on its health.
     public record MemberState(
-            Supplier<List<Alarm>> alarms, BooleanSupplier learner, Supplier<Verdict> verdict) {}
+            Supplier<List<MemberAlarm>> alarms, BooleanSupplier learner, Supplier<Verdict> verdict) {}
 
     public HealthChecks(
-            Leadership leadership,
+            LeaderView leadership,
             ReadIndex readIndex,
             ReadViewSource views,
             Duration timeout,

@@ -3,9 +3,9 @@ package io.leme.store.service.maintenance;
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Histogram;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.consensus.Health.Verdict;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.StateHash;
@@ -28,7 +28,7 @@ public final class MaintenanceOperations {
     private static final double FIRST_SECONDS = 0.01;
     private static final int BUCKETS = 15;
 
-    private final Leadership leadership;
+    private final LeaderView leadership;
     private final Supplier<Verdict> health;
     private final Applier state;
     private final Alarms alarms;
@@ -53,7 +53,7 @@ public final class MaintenanceOperations {
     /// @param patience the longest wait for a transfer of the leadership
     /// @param reads computes hashes
     public MaintenanceOperations(
-            Leadership leadership,
+            LeaderView leadership,
             Supplier<Verdict> health,
             Applier state,
             Alarms alarms,
@@ -204,7 +204,7 @@ public final class MaintenanceOperations {
     }
 
     /// The text format of Go's protocol buffers, which etcd returns here.
-    private static String text(Alarm alarm) {
+    private static String text(MemberAlarm alarm) {
         String kind = alarm.kind().etcdName();
         return "memberID:" + Long.toUnsignedString(alarm.member()) + " alarm:" + kind + " ";
     }

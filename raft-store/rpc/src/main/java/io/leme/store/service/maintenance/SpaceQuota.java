@@ -1,6 +1,6 @@
 package io.leme.store.service.maintenance;
 
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.storage.space.Volume.Room;
@@ -34,7 +34,7 @@ public final class SpaceQuota {
 
     private final long quotaBytes;
     private final LongSupplier size;
-    private final Alarm alarm;
+    private final MemberAlarm alarm;
     private final Alarms alarms;
     private final BooleanSupplier othersHaveRoom;
     private final AtomicBoolean refusedForDisk = new AtomicBoolean();
@@ -62,7 +62,7 @@ public final class SpaceQuota {
         this.othersHaveRoom = othersHaveRoom;
         this.quotaBytes = quotaBytes < 0 ? Long.MAX_VALUE : quotaBytes;
         this.size = size;
-        this.alarm = new Alarm(member, Alarm.Kind.NO_SPACE);
+        this.alarm = new MemberAlarm(member, MemberAlarm.Kind.NO_SPACE);
         this.alarms = alarms;
         measure();
         toleratedBytes = usedBytes;
@@ -141,7 +141,7 @@ public final class SpaceQuota {
     /// During an alarm, a request is refused when it is applied, and by then it is in the log of
     /// every member. So only few are admitted: they succeed if the alarm has ended meanwhile.
     private boolean floodsLog(long costBytes) {
-        List<Alarm> raised = alarms.known();
+        List<MemberAlarm> raised = alarms.known();
         if (raised.isEmpty() || raised.stream().noneMatch(each -> each.kind() == alarm.kind())) {
             return false;
         }

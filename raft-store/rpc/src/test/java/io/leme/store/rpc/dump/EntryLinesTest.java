@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.util.JsonFormat;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
@@ -105,7 +105,7 @@ class EntryLinesTest {
 
     @Test
     void timeAndAuthorFollowTheCommand() throws IOException {
-        Author author = Author.of("gateway", "a\"\n", "kubectl", "patch", "17", "bob");
+        CommandAuthor author = CommandAuthor.of("gateway", "a\"\n", "kubectl", "patch", "17", "bob");
         StoredEntry entry =
                 entry(
                         new Envelope(
@@ -113,7 +113,7 @@ class EntryLinesTest {
                                 1,
                                 86_400_000,
                                 List.of(new Compact(5), new Compact(6)),
-                                List.of(author, Author.NONE)));
+                                List.of(author, CommandAuthor.NONE)));
 
         assertThat(EntryLines.text(entry))
                 .containsExactly(

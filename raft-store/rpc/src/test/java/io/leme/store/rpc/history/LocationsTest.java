@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.error.StoreError;
 import io.leme.store.mvcc.ReadView;
@@ -28,7 +28,7 @@ final class LocationsTest {
         state.apply(StateUnderTest.put("a", "v"), StateUnderTest.put("a", "v"));
         state.useStamps();
         for (long time = 40; time <= 70; time += 10) {
-            state.applyAt(time, Author.NONE, StateUnderTest.put("a", "v"));
+            state.applyAt(time, CommandAuthor.NONE, StateUnderTest.put("a", "v"));
         }
     }
 
@@ -42,7 +42,7 @@ final class LocationsTest {
 
     @Test
     void aTimeIsUncertainWhileALateRevisionMayHaveExisted() {
-        state.applyAt(100, Author.late(20), StateUnderTest.put("a", "v"));
+        state.applyAt(100, CommandAuthor.late(20), StateUnderTest.put("a", "v"));
 
         assertThat(
                         LongStream.of(65, 79, 80, 99, 100)

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.service.AppointedLeadership;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RaftMembershipReconcilerTest {
     private final ListedMembership log = new ListedMembership();
     private final DirectCalls calls = new DirectCalls();
-    private final Leadership leadership = new AppointedLeadership(1, 1);
+    private final LeaderView leadership = new AppointedLeadership(1, 1);
     private MemberRegistry registry = MemberRegistry.EMPTY;
     private final Members members = members(() -> registry, leadership, calls.of(1));
     private final RaftMembershipReconciler roster =
@@ -68,7 +68,7 @@ class RaftMembershipReconcilerTest {
 
     /// The members as one of them sees them.
     static Members members(
-            Supplier<MemberRegistry> registry, Leadership leadership, PeerCalls peers) {
+            Supplier<MemberRegistry> registry, LeaderView leadership, PeerCalls peers) {
         return new Members(
                 new Members.Settings(7, List.of(), true, 1, false, urls -> 0),
                 registry,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Membership.Peer;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.error.StoreError;
@@ -110,7 +110,7 @@ class SelfRemovalTest {
         private final CompletableFuture<Void> gone;
 
         private Member(long self) {
-            Leadership leadership = new AppointedLeadership(self, LEADER);
+            LeaderView leadership = new AppointedLeadership(self, LEADER);
             PeerCalls peers = calls.of(self);
             Members members =
                     RaftMembershipReconcilerTest.members(() -> registry, leadership, peers);

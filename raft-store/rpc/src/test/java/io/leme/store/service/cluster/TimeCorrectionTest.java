@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.Stamps;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.service.AppointedLeadership;
 import io.leme.store.storage.HeapBackend;
 import io.leme.store.storage.StateFormat;
@@ -61,7 +61,7 @@ final class TimeCorrectionTest {
         assertThat(minutes()).containsExactly(2L, 5L, 5L, 5L, 6L, 8L, 8L, 9L);
         try (ReadView view = state.applier().open()) {
             assertThat(new Stamps(view).atTime(START + 6 * MINUTE + 1))
-                    .map(Stamp::revision)
+                    .map(RevisionStamp::revision)
                     .contains(6L);
         }
     }
@@ -139,7 +139,7 @@ final class TimeCorrectionTest {
                 state.apply(new RaiseFormat(StateFormat.TIME_LIMITS, List.of()));
                 correction.run();
             }
-            state.applyAt(START + elapsed + error, Author.NONE, StateUnderTest.put("a", "v"));
+            state.applyAt(START + elapsed + error, CommandAuthor.NONE, StateUnderTest.put("a", "v"));
         }
     }
 

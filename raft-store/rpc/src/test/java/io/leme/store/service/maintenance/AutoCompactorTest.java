@@ -6,7 +6,7 @@ import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.Result;
 import io.leme.store.config.AutoCompaction;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.service.AppointedLeadership;
@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /// The store compacts by itself, at the revisions and times at which etcd does.
 class AutoCompactorTest {
     private static final AutoCompaction HOURLY = new AutoCompaction.Periodic(Duration.ofHours(1));
-    private static final Leadership LEADER = new AppointedLeadership(1, 1);
-    private static final Leadership FOLLOWER = new AppointedLeadership(2, 1);
+    private static final LeaderView LEADER = new AppointedLeadership(1, 1);
+    private static final LeaderView FOLLOWER = new AppointedLeadership(2, 1);
 
     private final List<Long> compactions = new ArrayList<>();
     private CompletableFuture<Result> answer =
@@ -101,7 +101,7 @@ class AutoCompactorTest {
         assertThat(compactions).isEmpty();
     }
 
-    private AutoCompactor compactor(AutoCompaction mode, Leadership leadership) {
+    private AutoCompactor compactor(AutoCompaction mode, LeaderView leadership) {
         return new AutoCompactor(mode, () -> revision, leadership, this::propose);
     }
 

@@ -3,7 +3,7 @@ package io.leme.store.service.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.command.SwitchAlarm;
@@ -18,10 +18,10 @@ import org.junit.jupiter.api.Test;
 class AutoDisarmerTest {
     private static final long MEMBER = 7;
     private static final long QUOTA = 1_000;
-    private static final Alarm ALARM = new Alarm(MEMBER, Alarm.Kind.NO_SPACE);
+    private static final MemberAlarm ALARM = new MemberAlarm(MEMBER, MemberAlarm.Kind.NO_SPACE);
 
     private final ManualTicker ticker = new ManualTicker();
-    private final List<Alarm> raised = new ArrayList<>(List.of(ALARM));
+    private final List<MemberAlarm> raised = new ArrayList<>(List.of(ALARM));
     private final List<CompletableFuture<Void>> reclaims = new ArrayList<>();
     private long used = QUOTA;
 
@@ -62,7 +62,7 @@ class AutoDisarmerTest {
 
     @Test
     void anothersAlarmIsNoneOfOurs() {
-        raised.set(0, new Alarm(MEMBER + 1, Alarm.Kind.NO_SPACE));
+        raised.set(0, new MemberAlarm(MEMBER + 1, MemberAlarm.Kind.NO_SPACE));
         use(0);
 
         disarm.run();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.ManualTicker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.SwitchAlarm;
@@ -203,8 +203,8 @@ class CorruptionCheckTest {
             var passed = new OpenGate();
             Proposer alarms =
                     command -> {
-                        Alarm alarm = ((SwitchAlarm) command).alarm();
-                        assertThat(alarm.kind()).isEqualTo(Alarm.Kind.CORRUPT);
+                        MemberAlarm alarm = ((SwitchAlarm) command).alarm();
+                        assertThat(alarm.kind()).isEqualTo(MemberAlarm.Kind.CORRUPT);
                         accused.add(alarm.member());
                         return CompletableFuture.completedFuture(state.apply(command).getFirst());
                     };

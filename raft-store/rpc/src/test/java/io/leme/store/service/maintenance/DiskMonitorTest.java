@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.Result;
 import io.leme.store.command.SwitchAlarm;
@@ -30,10 +30,10 @@ import org.junit.jupiter.api.io.TempDir;
 /// A member without a quota, on disks of 64 MB, of which it needs 12 MB.
 class DiskMonitorTest implements LogSpace, UnflushedRows {
     private static final long MEMBER = 7;
-    private static final Alarm ALARM = new Alarm(MEMBER, Alarm.Kind.NO_SPACE);
+    private static final MemberAlarm ALARM = new MemberAlarm(MEMBER, MemberAlarm.Kind.NO_SPACE);
 
     private final ManualTicker ticker = new ManualTicker();
-    private final List<Alarm> raised = new ArrayList<>();
+    private final List<MemberAlarm> raised = new ArrayList<>();
     private final List<String> logCalls = new ArrayList<>();
     private boolean othersHaveRoom;
     private long stateBytes;
@@ -136,7 +136,7 @@ class DiskMonitorTest implements LogSpace, UnflushedRows {
 
     @Test
     void refusedWritesDoNotFillTheLog() {
-        raised.add(new Alarm(MEMBER + 1, Alarm.Kind.NO_SPACE));
+        raised.add(new MemberAlarm(MEMBER + 1, MemberAlarm.Kind.NO_SPACE));
 
         assertThat(admits(MB)).as("the alarm may have ended").isTrue();
         check();

@@ -10,7 +10,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.error.StoreError;
@@ -136,7 +136,7 @@ class SpaceScanTest {
     @Test
     void afterASmallChangeAScanWaitsTenTimesAsLong() {
         SpaceScans scans = afterAScanOf100Millis();
-        state.applyAt(1, Author.NONE, put("/b/1", "1"));
+        state.applyAt(1, CommandAuthor.NONE, put("/b/1", "1"));
 
         assertThat(readAfter(scans, 21)).containsOnlyKeys("/a/");
         assertThat(readAfter(scans, 70)).containsOnlyKeys("/a/");
@@ -146,17 +146,17 @@ class SpaceScanTest {
     @Test
     void growthByATenthIsShownWithoutThatWait() {
         SpaceScans scans = afterAScanOf100Millis();
-        state.applyAt(1, Author.NONE, put("/b/1", "x".repeat(600)));
+        state.applyAt(1, CommandAuthor.NONE, put("/b/1", "x".repeat(600)));
         assertThat(readAfter(scans, 21)).containsOnlyKeys("/a/");
 
-        state.applyAt(1, Author.NONE, put("/b/2", "x".repeat(600)));
+        state.applyAt(1, CommandAuthor.NONE, put("/b/2", "x".repeat(600)));
         assertThat(readAfter(scans, 11)).containsOnlyKeys("/a/", "/b/");
     }
 
     @Test
     void aCompactionIsShownWithoutThatWait() {
         SpaceScans scans = afterAScanOf100Millis();
-        state.applyAt(1, Author.NONE, new Compact(2));
+        state.applyAt(1, CommandAuthor.NONE, new Compact(2));
 
         assertThat(readAfter(scans, 21)).isEqualTo(Map.of("/a/", new Size(1, 5004, 0)));
     }
@@ -177,7 +177,7 @@ class SpaceScanTest {
 
     /// The scan has two steps, and finds 10 KB.
     private SpaceScans afterAScanOf100Millis() {
-        state.applyAt(1, Author.NONE, put("/a/1", "x".repeat(5000)));
+        state.applyAt(1, CommandAuthor.NONE, put("/a/1", "x".repeat(5000)));
         stepNanos = Duration.ofMillis(50).toNanos();
         SpaceScans scans = scans();
         scans.read(ALL);

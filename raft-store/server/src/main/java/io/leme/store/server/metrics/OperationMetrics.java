@@ -1,7 +1,7 @@
 package io.leme.store.server.metrics;
 
 import io.leme.store.apply.Applier;
-import io.leme.store.command.Alarm;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.mvcc.compaction.CompactionStats;
 import io.leme.store.rpc.ClientPort;
 import io.leme.store.service.RangeLatencyMetrics;
@@ -41,7 +41,7 @@ public final class OperationMetrics {
                 state::openViews);
     }
 
-    private static Labels labels(Alarm alarm) {
+    private static Labels labels(MemberAlarm alarm) {
         return Labels.of("server_id", Long.toHexString(alarm.member()))
                 .and("alarm_type", alarm.kind().etcdName());
     }

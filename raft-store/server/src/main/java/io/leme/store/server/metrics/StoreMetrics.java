@@ -7,7 +7,7 @@ import io.leme.store.config.Release;
 import io.leme.store.consensus.Health;
 import io.leme.store.consensus.Health.Part;
 import io.leme.store.consensus.Health.Verdict;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
@@ -49,10 +49,10 @@ public final class StoreMetrics {
         this.metrics = metrics;
     }
 
-    public void consensus(Leadership leadership, GroupCommit proposals) {
+    public void consensus(LeaderView leadership, GroupCommit proposals) {
         LongAdder leaderChanges = new LongAdder();
         leadership.addListener(
-                new Leadership.Listener() {
+                new LeaderView.Listener() {
                     @Override
                     public void leaderChanged(OptionalLong leader) {
                         if (leader.isPresent()) {

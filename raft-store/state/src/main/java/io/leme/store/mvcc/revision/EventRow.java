@@ -7,7 +7,7 @@ import io.leme.store.base.ByteInput;
 import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.storage.Reader;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// Version 2 adds the kind 2: a put whose value is in the [ValueTable]. Its row ends with the
 /// length of the value in base 128.
 ///
-/// Version 3 lets the row of the first event of a revision begin with its [Stamp]: the octet 3, the
+/// Version 3 lets the row of the first event of a revision begin with its [RevisionStamp]: the octet 3, the
 /// time and the bytes of history (base-128), and the author with its length. A row of version 1 or
 /// 2 follows. So a stamp costs no row of its own, and is removed with its events.
 public final class EventRow {
@@ -59,7 +59,7 @@ public final class EventRow {
     }
 
     /// Encodes the row of a put without copying the value.
-    public static ByteSource put(Bytes key, StoredVersion version, @Nullable Stamp stamp) {
+    public static ByteSource put(Bytes key, StoredVersion version, @Nullable RevisionStamp stamp) {
         var row =
                 begin(
                         stamp,
@@ -84,7 +84,7 @@ public final class EventRow {
         return delete(key, null);
     }
 
-    public static Bytes delete(Bytes key, @Nullable Stamp stamp) {
+    public static Bytes delete(Bytes key, @Nullable RevisionStamp stamp) {
         var row = begin(stamp, headerBytes(key));
         row.octet(DELETE);
         row.sized(key);
@@ -92,7 +92,7 @@ public final class EventRow {
     }
 
     /// Begins a row that has room for exactly `eventBytes` more.
-    private static ArrayOutput begin(@Nullable Stamp stamp, int eventBytes) {
+    private static ArrayOutput begin(@Nullable RevisionStamp stamp, int eventBytes) {
         if (stamp == null) {
             return new ArrayOutput(eventBytes);
         }
@@ -111,7 +111,7 @@ public final class EventRow {
     }
 
     /// The stamp of the revision, if this is its first event and it has one.
-    public static @Nullable Stamp stampOf(long revision, ByteBuffer row) {
+    public static @Nullable RevisionStamp stampOf(long revision, ByteBuffer row) {
         if (row.get(row.position()) != STAMP) {
             return null;
         }
@@ -119,7 +119,7 @@ public final class EventRow {
         input.octet();
         long timeMillis = input.varint();
         long historyBytes = input.varint();
-        return new Stamp(revision, timeMillis, new Author(input.sized()), historyBytes);
+        return new RevisionStamp(revision, timeMillis, new CommandAuthor(input.sized()), historyBytes);
     }
 
     /// The row without its stamp, in a buffer of its own that shares the bytes.

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// @param revision revision of the last change; 1 on a fresh store, as in etcd
 /// @param compactRevision revision of the last requested compaction, -1 before the first, as in
 ///   etcd
-/// @param timeMillis time of the last applied entry, which no later [Stamp] is below;
+/// @param timeMillis time of the last applied entry, which no later [RevisionStamp] is below;
 ///   [Envelope#NO_TIME] before the first entry with a time. Without a time, the row ends before it.
-/// @param historyBytes as in the latest [Stamp]
+/// @param historyBytes as in the latest [RevisionStamp]
 public record StatePosition(
         long appliedIndex,
         long appliedTerm,

@@ -11,7 +11,7 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// The latest times that revisions can have, where the time of the state was set back. They correct
-/// [Stamp]s as those are read, because any number of them may be wrong.
+/// [RevisionStamp]s as those are read, because any number of them may be wrong.
 ///
 /// Key `time-limits` of [Table#META], from format 4 on: pairs of a revision and the limit of all
 /// revisions up to it, 8 bytes each. Both ascend.
@@ -42,11 +42,11 @@ public final class TimeLimits {
         rows.put(Table.META, KEY, row.toBytes());
     }
 
-    public Stamp correct(Stamp stored) {
+    public RevisionStamp correct(RevisionStamp stored) {
         Map.Entry<Long, Long> limit = limits.ceilingEntry(stored.revision());
         return limit == null || stored.timeMillis() <= limit.getValue()
                 ? stored
-                : new Stamp(
+                : new RevisionStamp(
                         stored.revision(),
                         limit.getValue(),
                         stored.author(),

@@ -4,7 +4,7 @@
 /// latest version of its key, and a [io.leme.store.mvcc.revision.PastRow] of `past` after that. An
 /// [io.leme.store.mvcc.revision.EventRow] is a row of `revs`. All three refer to the
 /// [io.leme.store.mvcc.revision.ValueTable] for a large value, from format 2 on. From format 3 on,
-/// the first event of a revision holds its [io.leme.store.mvcc.revision.Stamp]. The
+/// the first event of a revision holds its [io.leme.store.mvcc.revision.RevisionStamp]. The
 /// [io.leme.store.mvcc.revision.StatePosition] says which log entry and which revision the state
 /// has reached.
 ///

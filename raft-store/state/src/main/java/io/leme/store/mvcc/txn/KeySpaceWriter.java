@@ -1,7 +1,7 @@
 package io.leme.store.mvcc.txn;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
@@ -24,7 +24,7 @@ import io.leme.store.mvcc.range.RangeQuery;
 import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
@@ -58,7 +58,7 @@ public final class KeySpaceWriter {
     private long revision;
     private long compactRevision;
     private long historyBytes;
-    private Author author = Author.NONE;
+    private CommandAuthor author = CommandAuthor.NONE;
     private long heldBytes;
     private long unwrittenBytes;
     private long eventBytes;
@@ -95,7 +95,7 @@ public final class KeySpaceWriter {
     }
 
     /// Sets the author of the following commands.
-    public void setAuthor(Author next) {
+    public void setAuthor(CommandAuthor next) {
         author = next;
     }
 
@@ -462,8 +462,8 @@ public final class KeySpaceWriter {
         return events;
     }
 
-    private Stamp stamp(Mutation mutation) {
+    private RevisionStamp stamp(Mutation mutation) {
         historyBytes += author.encoded().length() + mutation.eventBytes();
-        return new Stamp(revision, timeMillis, author, historyBytes);
+        return new RevisionStamp(revision, timeMillis, author, historyBytes);
     }
 }

@@ -4,7 +4,7 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
@@ -41,7 +41,7 @@ public final class LargeDeletion {
     private static final Bytes PROGRESS = Bytes.utf8("deletion.next");
 
     private final Command command;
-    private final Author author;
+    private final CommandAuthor author;
     private final ResultBuilder outcome;
     private final List<Result> results = new ArrayList<>();
     private final OmittedEvents events = new OmittedEvents();
@@ -60,14 +60,14 @@ public final class LargeDeletion {
         Result of(long revision, List<Result> results);
     }
 
-    private LargeDeletion(Command command, Author author, ResultBuilder outcome) {
+    private LargeDeletion(Command command, CommandAuthor author, ResultBuilder outcome) {
         this.command = command;
         this.author = author;
         this.outcome = outcome;
     }
 
     static LargeDeletion begin(
-            Command command, Author author, ResultBuilder outcome, IndexedBatch rows) {
+            Command command, CommandAuthor author, ResultBuilder outcome, IndexedBatch rows) {
         var envelope = new Envelope(0, 0, Envelope.UNKNOWN_TIME, List.of(command), List.of(author));
         rows.put(Table.META, COMMAND, Bytes.wrap(EnvelopeCodec.encode(envelope)));
         return new LargeDeletion(command, author, outcome);
@@ -114,8 +114,8 @@ public final class LargeDeletion {
     }
 
     /// Only the first event of a revision records the author.
-    Author authorOfNextPart() {
-        return nextSub == 0 ? author : Author.NONE;
+    CommandAuthor authorOfNextPart() {
+        return nextSub == 0 ? author : CommandAuthor.NONE;
     }
 
     void writePart(IndexedBatch rows, KeyReader keys, Mutation mutation) {

@@ -16,7 +16,7 @@ import io.leme.store.mvcc.revision.PastKey;
 import io.leme.store.mvcc.revision.PastRow;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
-import io.leme.store.mvcc.revision.Stamp;
+import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.StoredValue;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.mvcc.revision.ValueTable;
@@ -68,7 +68,7 @@ final class Mutation {
     private @Nullable OmittedEvents omitted;
 
     /// The row of the revision's first event waits for the stamp, which counts the bytes of all.
-    private @Nullable Function<@Nullable Stamp, ByteSource> firstRow;
+    private @Nullable Function<@Nullable RevisionStamp, ByteSource> firstRow;
 
     private long maxResultBytes;
     private long resultBytes;
@@ -140,7 +140,7 @@ final class Mutation {
         return memoryBytes;
     }
 
-    /// The sum of [Stamp#bytesOf] over the events.
+    /// The sum of [RevisionStamp#bytesOf] over the events.
     long eventBytes() {
         return eventBytes;
     }
@@ -181,7 +181,7 @@ final class Mutation {
     }
 
     /// Writes the remaining rows of the events, and returns those for the watchers.
-    RevisionEvents finish(@Nullable Stamp stamp) {
+    RevisionEvents finish(@Nullable RevisionStamp stamp) {
         writeEvents();
         if (firstRow != null) {
             rows.append(Table.REVISIONS, EventRow.key(revision, 0), firstRow.apply(stamp));
@@ -213,7 +213,7 @@ final class Mutation {
     }
 
     private static ByteSource eventRow(
-            Bytes key, @Nullable StoredVersion version, @Nullable Stamp stamp) {
+            Bytes key, @Nullable StoredVersion version, @Nullable RevisionStamp stamp) {
         return version == null ? EventRow.delete(key, stamp) : EventRow.put(key, version, stamp);
     }
 
@@ -221,7 +221,7 @@ final class Mutation {
             Event event, @Nullable StoredVersion version, @Nullable StoredVersion replaced) {
         events.add(event);
         versions.add(version);
-        eventBytes += Stamp.bytesOf(event);
+        eventBytes += RevisionStamp.bytesOf(event);
         if (replaced != null && (!replaced.hasSeparateValue() || event.previous().isPresent())) {
             memoryBytes += replaced.valueBytes();
         }

@@ -6,7 +6,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -141,7 +141,7 @@ final class EventIndexTest {
         for (int applied = 0; applied < commands; applied += 200) {
             state.applyAt(
                     1,
-                    Author.NONE,
+                    CommandAuthor.NONE,
                     Stream.generate(this::command).limit(200).toArray(Command[]::new));
         }
         return state.range(range(ALL, 0, 0));

@@ -6,7 +6,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -98,7 +98,7 @@ final class LongHistoryTest {
     private void write(StateUnderTest state, int revisions, long timeMillis) {
         for (int written = 0; written < revisions; written += 200) {
             Command[] entry = Stream.generate(this::change).limit(200).toArray(Command[]::new);
-            state.applyAt(timeMillis, Author.NONE, entry);
+            state.applyAt(timeMillis, CommandAuthor.NONE, entry);
             states.put(revision, new TreeMap<>(values));
         }
     }

@@ -7,7 +7,7 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Author;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -43,7 +43,7 @@ final class LongRangeTest {
     void fill() {
         state = new StateUnderTest(root, BackendKind.ROCKSDB.factory());
         state.useStamps();
-        state.applyAt(1_000, Author.NONE);
+        state.applyAt(1_000, CommandAuthor.NONE);
         for (int first = 0; first < KEYS; first += 500) {
             putAll(first, 500);
         }

@@ -5,13 +5,13 @@ import io.leme.machinery.codec.ProtobufReader;
 import org.jspecify.annotations.Nullable;
 
 /// A value of the store that has been read.
-public final class StoredValue {
+public final class DecodedValue {
     private final ApiObject object;
     private final byte[] plain;
     private final @Nullable UnknownFields unknown;
     private final boolean stale;
 
-    StoredValue(ApiObject object, byte[] plain, @Nullable UnknownFields unknown, boolean stale) {
+    DecodedValue(ApiObject object, byte[] plain, @Nullable UnknownFields unknown, boolean stale) {
         this.object = object;
         this.plain = plain;
         this.unknown = unknown;

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A change that an informer has seen. An object that was replaced by another of its name is
 /// reported as deleted, and the other as added.
-public sealed interface Change {
+public sealed interface InformerEvent {
     /// The new state, or the last one of a deleted object.
     KubeObject object();
 
@@ -31,11 +31,11 @@ public sealed interface Change {
     }
 
     /// A new object, or one that existed when the listener was added.
-    record Added(KubeObject object) implements Change {}
+    record Added(KubeObject object) implements InformerEvent {}
 
     /// A changed object.
-    record Updated(KubeObject before, KubeObject object) implements Change {}
+    record Updated(KubeObject before, KubeObject object) implements InformerEvent {}
 
     /// An object that is gone.
-    record Deleted(KubeObject object) implements Change {}
+    record Deleted(KubeObject object) implements InformerEvent {}
 }

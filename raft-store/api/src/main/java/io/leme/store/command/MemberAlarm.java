@@ -1,7 +1,7 @@
 package io.leme.store.command;
 
 /// A problem of one member that affects the whole cluster.
-public record Alarm(long member, Kind kind) {
+public record MemberAlarm(long member, Kind kind) {
     /// The problem: the space quota is exceeded, or the member's data differs from that of the
     /// others.
     public enum Kind {

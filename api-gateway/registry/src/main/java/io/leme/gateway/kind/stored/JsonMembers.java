@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 
 /// Moves members between the structures of an object that is being converted.
-final class Members {
-    private Members() {}
+final class JsonMembers {
+    private JsonMembers() {}
 
     /// The structures in a list.
     static List<ObjectNode> structures(JsonNode list) {

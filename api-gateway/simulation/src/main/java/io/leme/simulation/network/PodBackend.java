@@ -3,4 +3,4 @@ package io.leme.simulation.network;
 import io.leme.machinery.meta.NamespacedName;
 
 /// A port of a simulated pod.
-record Backend(NamespacedName pod, String uid, int port) {}
+record PodBackend(NamespacedName pod, String uid, int port) {}

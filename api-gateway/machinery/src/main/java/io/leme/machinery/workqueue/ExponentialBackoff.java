@@ -3,12 +3,12 @@ package io.leme.machinery.workqueue;
 import java.time.Duration;
 
 /// Pauses that double with each failure in a row, from the first to the longest.
-public record Backoff(Duration first, Duration longest) {
+public record ExponentialBackoff(Duration first, Duration longest) {
     private static final Duration USUAL_FIRST = Duration.ofMillis(100);
 
     /// Begins with 100 ms.
-    public static Backoff upTo(Duration longest) {
-        return new Backoff(USUAL_FIRST, longest);
+    public static ExponentialBackoff upTo(Duration longest) {
+        return new ExponentialBackoff(USUAL_FIRST, longest);
     }
 
     /// @param failures at least 1

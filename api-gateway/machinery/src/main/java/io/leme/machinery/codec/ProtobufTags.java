@@ -4,8 +4,8 @@ import com.google.protobuf.CodedInputStream;
 import java.io.IOException;
 
 /// The tags before the fields of a protobuf message, for readers.
-final class Tags {
-    private Tags() {}
+final class ProtobufTags {
+    private ProtobufTags() {}
 
     static int of(int fieldNumber, int wireType) {
         return fieldNumber << 3 | wireType;

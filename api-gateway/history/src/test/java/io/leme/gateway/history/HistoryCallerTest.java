@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class CallerTest {
+class HistoryCallerTest {
     private static final GroupResource SECRETS = new GroupResource("", "secrets");
 
     private final Exchange exchange =
@@ -38,7 +38,7 @@ class CallerTest {
 
     @Test
     void aDecisionLastsForOneRequest() {
-        Caller first = caller();
+        HistoryCaller first = caller();
         assertThat(first.mayList(SECRETS, "a")).isTrue();
 
         decision = new Decision.Denied("");
@@ -59,10 +59,10 @@ class CallerTest {
 
     @Test
     void aCallFromWithinTheProcessHasNoCaller() {
-        assertThatThrownBy(Caller::current).hasMessageContaining("only over HTTPS");
+        assertThatThrownBy(HistoryCaller::current).hasMessageContaining("only over HTTPS");
     }
 
-    private Caller caller() {
+    private HistoryCaller caller() {
         exchange.setAuthorizer(
                 new Authorizer() {
                     @Override
@@ -75,6 +75,6 @@ class CallerTest {
                         return List.of();
                     }
                 });
-        return new Caller(exchange);
+        return new HistoryCaller(exchange);
     }
 }

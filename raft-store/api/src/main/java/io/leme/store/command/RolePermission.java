@@ -3,7 +3,7 @@ package io.leme.store.command;
 import io.leme.store.base.KeyInterval;
 
 /// A permission to access the keys of a range.
-public record Permission(Kind kind, KeyInterval range) {
+public record RolePermission(Kind kind, KeyInterval range) {
     /// The kinds of access.
     public enum Kind {
         READ,

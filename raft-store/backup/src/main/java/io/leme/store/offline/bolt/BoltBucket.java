@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// A bucket: a named tree of rows, sorted by key.
-public final class Bucket {
+public final class BoltBucket {
     private static final int MAX_DEPTH = 32;
     static final int HEADER_BYTES = 16;
 
@@ -29,7 +29,7 @@ public final class Bucket {
         void row(int flags, Bytes key, MemorySegment value) throws IOException;
     }
 
-    Bucket(BoltFile file, long root, Optional<Page> inline) {
+    BoltBucket(BoltFile file, long root, Optional<Page> inline) {
         this.file = file;
         this.root = root;
         this.inline = inline;
@@ -47,9 +47,9 @@ public final class Bucket {
     }
 
     /// The nested bucket with the given name.
-    public Optional<Bucket> bucket(String name) throws IOException {
+    public Optional<BoltBucket> bucket(String name) throws IOException {
         Bytes nameBytes = Bytes.utf8(name);
-        Bucket[] found = new Bucket[1];
+        BoltBucket[] found = new BoltBucket[1];
         walk((flags, key, value) -> {
             if ((flags & Page.BUCKET_ROW) != 0 && key.equals(nameBytes)) {
                 found[0] = nested(value);
@@ -60,9 +60,9 @@ public final class Bucket {
 
     /// Decodes the row of a nested bucket: its root page and a counter, followed by the page itself
     /// if the root is 0.
-    private Bucket nested(MemorySegment row) {
+    private BoltBucket nested(MemorySegment row) {
         long page = row.get(Page.LONG, 0);
-        return new Bucket(
+        return new BoltBucket(
                 file,
                 page,
                 page == 0 ? Optional.of(new Page(row.asSlice(HEADER_BYTES))) : Optional.empty());

@@ -13,8 +13,8 @@ import java.util.List;
 /// It is kept in its encoding, because members copy it from the log to their rows without looking
 /// at it. The encoding is frozen: the six texts in the order of [#of], each with its length, or no
 /// bytes if all are empty.
-public record Author(Bytes encoded) {
-    public static final Author NONE = new Author(Bytes.EMPTY);
+public record CommandAuthor(Bytes encoded) {
+    public static final CommandAuthor NONE = new CommandAuthor(Bytes.EMPTY);
 
     /// No author from [#of] has a longer encoding.
     public static final int MAX_BYTES = 1024;
@@ -38,14 +38,14 @@ public record Author(Bytes encoded) {
     private static final int TEXTS = 6;
 
     /// @throws MalformedBytesException when the bytes are not an author
-    public Author {
+    public CommandAuthor {
         if (encoded.length() > 0) {
             skip(encoded, TEXTS).end();
         }
     }
 
     /// Cuts each text that is too long, between two characters.
-    public static Author of(
+    public static CommandAuthor of(
             String storeUser,
             String user,
             String client,
@@ -69,16 +69,16 @@ public record Author(Bytes encoded) {
         write(output, verb, MAX_VERB_BYTES);
         write(output, auditId, MAX_AUDIT_ID_BYTES);
         write(output, impersonator, MAX_USER_BYTES);
-        return new Author(output.toBytes());
+        return new CommandAuthor(output.toBytes());
     }
 
     /// For a caller that has said nothing about itself.
-    public static Author ofStoreUser(String storeUser) {
+    public static CommandAuthor ofStoreUser(String storeUser) {
         return of(storeUser, "", "", "", "", "");
     }
 
     /// Marks revisions that a standby has received up to `delayMillis` after they were written.
-    public static Author late(long delayMillis) {
+    public static CommandAuthor late(long delayMillis) {
         return of(LATE, "", "", "", Long.toString(delayMillis), "");
     }
 
@@ -106,7 +106,7 @@ public record Author(Bytes encoded) {
     }
 
     /// The same author with another [#storeUser].
-    public Author withStoreUser(String storeUser) {
+    public CommandAuthor withStoreUser(String storeUser) {
         return of(storeUser, user(), client(), verb(), auditId(), impersonator());
     }
 

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
 /// with several keys expires, or when a range of keys is deleted.
 ///
 /// Relies on the watch to buffer all changes of a revision at once. Used by one thread.
-final class RevisionReader {
+final class WatchRevisions {
     private final ObjectWatch watch;
 
     /// The signal that has followed the last revision, if it was read already.
     private @Nullable WatchSignal following;
 
-    RevisionReader(ObjectWatch watch) {
+    WatchRevisions(ObjectWatch watch) {
         this.watch = watch;
     }
 

@@ -13,17 +13,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /// The time at which a wait ends, as [System#nanoTime] counts it.
-record WaitLimit(long nanos) {
+record WaitDeadline(long nanos) {
     /// Longer than any program runs.
     static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
 
-    static WaitLimit after(Duration timeout) {
-        return new WaitLimit(System.nanoTime()).plus(timeout);
+    static WaitDeadline after(Duration timeout) {
+        return new WaitDeadline(System.nanoTime()).plus(timeout);
     }
 
-    WaitLimit plus(Duration time) {
+    WaitDeadline plus(Duration time) {
         long added = Math.min(TimeUnit.NANOSECONDS.convert(time), NO_TIMEOUT.toNanos());
-        return new WaitLimit(nanos + Math.max(0, added));
+        return new WaitDeadline(nanos + Math.max(0, added));
     }
 
     boolean hasPassed() {

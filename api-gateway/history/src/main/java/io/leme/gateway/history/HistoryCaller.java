@@ -16,18 +16,18 @@ import java.util.function.Supplier;
 /// The sender of a request to the history API. Caches authorization decisions for that request.
 ///
 /// Threads: that of the request.
-public final class Caller {
-    private static final ScopedValue<Caller> CURRENT = ScopedValue.newInstance();
+public final class HistoryCaller {
+    private static final ScopedValue<HistoryCaller> CURRENT = ScopedValue.newInstance();
 
     private final Exchange exchange;
     private final Map<Action, Boolean> decisions = new HashMap<>();
 
-    public Caller(Exchange exchange) {
+    public HistoryCaller(Exchange exchange) {
         this.exchange = exchange;
     }
 
     /// @throws ApiException Forbidden unless this thread handles a request of the port
-    public static Caller current() {
+    public static HistoryCaller current() {
         return CURRENT.orElseThrow(() ->
                 ApiErrors.of(StatusReason.FORBIDDEN, "the history is served only over HTTPS"));
     }

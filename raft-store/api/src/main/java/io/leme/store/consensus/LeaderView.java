@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 
 /// The leader of the cluster, as far as this member knows.
-public interface Leadership {
+public interface LeaderView {
     /// Id of this member.
     long self();
 
