@@ -13,6 +13,7 @@
   <allow pkg="javax.security"/>
   <allow pkg="org.jspecify"/>
   <allow pkg="org.slf4j"/>
+  <allow pkg="io.leme.common.lifecycle"/>
 
   <subpackage name="jwt">
     <allow pkg="io.leme.common.digest"/>
@@ -28,6 +29,10 @@
   <subpackage name="process">
     <allow pkg="ch.qos.logback"/>
     <allow pkg="com.sun.management"/>
+  </subpackage>
+
+  <subpackage name="protobuf">
+    <allow pkg="com.google.protobuf"/>
   </subpackage>
 
   <subpackage name="cli">

@@ -41,7 +41,6 @@
       <allow pkg="io.grpc"/>
       <allow pkg="io.netty"/>
       <allow pkg="io.leme.wire.kms"/>
-      <allow class="io.leme.gateway.outbound.RawProtobuf"/>
     </subpackage>
   </subpackage>
 

@@ -45,7 +45,6 @@
 
   <subpackage name="tls">
     <!-- Generated certificates are written durably. -->
-    <allow class="io.leme.store.storage.files.DurableFiles"/>
     <allow class="io.leme.store.storage.StorageException"/>
     <disallow pkg="io.leme.store.error"/>
     <allow pkg="org.bouncycastle"/>
@@ -56,7 +55,6 @@
     <allow pkg="org.yaml.snakeyaml"/>
     <allow pkg="io.leme.store.tls"/>
     <allow class="io.leme.store.storage.StorageException"/>
-    <allow class="io.leme.store.storage.files.DurableFiles"/>
     <allow class="io.leme.store.storage.files.LogDirectory"/>
     <allow pkg="io.leme.store.config"/>
   </subpackage>

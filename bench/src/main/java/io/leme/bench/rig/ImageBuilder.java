@@ -1,7 +1,7 @@
 package io.leme.bench.rig;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.store.storage.files.DurableFiles;
+import io.leme.common.file.DurableFiles;
 import io.leme.testbed.cluster.SystemCommand;
 import java.io.IOException;
 import java.nio.file.Files;

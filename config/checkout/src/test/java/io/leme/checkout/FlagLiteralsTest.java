@@ -21,6 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FlagLiteralsTest {
     private static final Pattern LITERAL = Pattern.compile("\"(--[a-z][a-z0-9-]*)\"");
 
+    /// Reads flags for the packages that use it.
+    private static final Path SHARED =
+            SourceTree.path("raft-store/common/src/main/java/io/leme/common/cli/EtcdctlFlags.java");
+
     @ParameterizedTest
     @CsvSource({
         "raft-store/config, store/config, store",
@@ -36,7 +40,11 @@ class FlagLiteralsTest {
         try (Stream<Path> files =
                 Files.walk(SourceTree.path(module, "src/main/java/io/leme", folder))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                LITERAL.matcher(Files.readString(file))
+                String text = Files.readString(file);
+                LITERAL.matcher(
+                                text.contains("EtcdctlFlags")
+                                        ? text + Files.readString(SHARED)
+                                        : text)
                         .results()
                         .forEach(match -> read.add(match.group(1)));
             }

@@ -1,8 +1,8 @@
 package io.leme.store;
 
-import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
@@ -93,7 +93,7 @@ public final class MemoryDirectory implements AutoCloseable {
             if (free != null) {
                 DurableFiles.deleteTree(path);
             }
-        } catch (IOException | StorageException e) {
+        } catch (IOException | UncheckedIOException e) {
             // It belongs to another user, or was created or deleted at this moment.
             LOG.debug("{} is left as it is", path, e);
         }

@@ -57,6 +57,7 @@ import io.leme.store.telemetry.Metrics;
 import io.leme.store.watch.ThrottledExecutor;
 import io.leme.store.watch.WatchHub;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -160,7 +161,7 @@ public final class StoreServer implements AutoCloseable {
                     SelfRepair.wayOut(
                             settings.member().id(), RatisSettingsFactory.otherMembers(settings));
             throw new IOException(unusable.getMessage() + ". " + wayOut, unusable);
-        } catch (StorageException failure) {
+        } catch (StorageException | UncheckedIOException failure) {
             server.abort();
             String cause = failure.getCause() == null ? "" : ": " + failure.getCause();
             throw new IOException(failure.getMessage() + cause, failure);

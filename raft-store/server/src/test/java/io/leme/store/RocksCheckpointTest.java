@@ -5,6 +5,7 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.Applier;
 import io.leme.store.auth.SimpleTokenProvider;
 import io.leme.store.base.Bytes;
@@ -21,7 +22,6 @@ import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
 import io.leme.store.ratis.config.RatisSettingsFixture;
 import io.leme.store.server.ApplyEventDispatcher;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;

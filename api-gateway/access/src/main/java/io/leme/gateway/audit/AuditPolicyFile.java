@@ -3,7 +3,6 @@ package io.leme.gateway.audit;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.configfile.ConfigSource;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.syntax.TreeReader;
 import io.leme.machinery.codec.syntax.YamlReader;
@@ -52,7 +51,7 @@ public final class AuditPolicyFile {
 
     /// @throws ConfigFileException with the line and the field of each error
     public static AuditPolicy read(Path file) {
-        String text = ReloadedFile.read(file);
+        String text = ConfigSource.read(file);
         TreeReader.Read yaml;
         try {
             yaml = YamlReader.read(text.getBytes(StandardCharsets.UTF_8));

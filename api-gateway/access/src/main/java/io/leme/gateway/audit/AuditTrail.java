@@ -1,5 +1,6 @@
 package io.leme.gateway.audit;
 
+import io.leme.common.lifecycle.Waiting;
 import io.leme.gateway.telemetry.AuditMetrics;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -76,12 +77,8 @@ public final class AuditTrail implements AutoCloseable {
             return;
         }
         background.shutdown();
-        try {
-            boolean _ =
-                    background.awaitTermination(LAST_EVENTS_WAIT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(() ->
+                background.awaitTermination(LAST_EVENTS_WAIT.toMillis(), TimeUnit.MILLISECONDS));
         parts.get().backends().forEach(AuditBackend::close);
     }
 }

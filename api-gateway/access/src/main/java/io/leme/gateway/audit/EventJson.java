@@ -2,12 +2,10 @@ package io.leme.gateway.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.codec.GoJson;
+import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.User;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,7 +19,6 @@ final class EventJson {
     private static final List<String> STATUS_FIELDS =
             List.of("status", "message", "reason", "details");
     private static final int USUAL_CHARS = 1024;
-    private static final int NANOS_PER_MICRO = 1000;
 
     private final StringBuilder text = new StringBuilder(USUAL_CHARS);
 
@@ -92,8 +89,8 @@ final class EventJson {
 
     private void afterBodies(AuditEvent event) {
         text.append(",\"requestReceivedTimestamp\":");
-        time(event.received());
-        name("stageTimestamp").time(event.time());
+        string(KubernetesTime.microseconds(event.received()));
+        name("stageTimestamp").string(KubernetesTime.microseconds(event.time()));
         if (!event.annotations().isEmpty()) {
             name("annotations").text.append('{');
             event.annotations().forEach((key, value) -> key(key).string(value));
@@ -219,25 +216,5 @@ final class EventJson {
 
     private void tree(JsonNode value) {
         text.append(new String(GoJson.of(value), StandardCharsets.UTF_8));
-    }
-
-    /// With microseconds, always six digits.
-    private void time(Instant instant) {
-        LocalDateTime time =
-                LocalDateTime.ofEpochSecond(instant.getEpochSecond(), 0, ZoneOffset.UTC);
-        int micros = instant.getNano() / NANOS_PER_MICRO;
-        text.append('"').append(time.getYear()).append('-');
-        twoDigits(time.getMonthValue()).append('-');
-        twoDigits(time.getDayOfMonth()).append('T');
-        twoDigits(time.getHour()).append(':');
-        twoDigits(time.getMinute()).append(':');
-        twoDigits(time.getSecond()).append('.');
-        twoDigits(micros / 10_000);
-        twoDigits(micros / 100 % 100);
-        twoDigits(micros % 100).append("Z\"");
-    }
-
-    private StringBuilder twoDigits(int number) {
-        return text.append((char) ('0' + number / 10)).append((char) ('0' + number % 10));
     }
 }

@@ -1,12 +1,12 @@
 package io.leme.gateway.openid;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.configfile.ConfigField;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.outbound.EgressSelector;
 import io.leme.gateway.outbound.HttpUrl;
@@ -64,7 +64,7 @@ public final class AuthenticationFile implements Authenticator {
         this.scope = scope;
         this.egress = egress;
         this.clock = clock;
-        this.current = new ReloadedFile<>(before -> read(ConfigField.read(file), before), file);
+        this.current = ReloadedFile.of(before -> read(ConfigField.read(file), before), file);
     }
 
     /// Validates a file without asking its issuers, and returns what [#anonymous] would.

@@ -212,7 +212,7 @@ class AuthenticatorTest {
         open("ours");
         Path authority = temporary.resolve("ours/ca.crt");
         return new CertificateAuthenticator(
-                () -> PemFiles.certificates(authority), Clock.fixed(now, ZoneOffset.UTC));
+                PemFiles.reloadedCertificates(authority)::latest, Clock.fixed(now, ZoneOffset.UTC));
     }
 
     private Credentials showing(String authority, CertificateProfile profile) {

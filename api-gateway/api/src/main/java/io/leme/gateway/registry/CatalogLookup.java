@@ -42,12 +42,10 @@ public record CatalogLookup(Supplier<ResourceCatalog> catalog)
 
     private Optional<ObjectNode> find(
             GroupVersionResource resource, NamespacedName name, String version) {
-        try {
-            return catalog.get().find(resource).map(each -> each.get(name, version).tree());
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return Optional.empty();
-        }
+        return catalog.get()
+                .find(resource)
+                .flatMap(each -> each.find(name, version))
+                .map(ApiObject::tree);
     }
 
     @Override

@@ -11,17 +11,6 @@ import java.util.TreeMap;
 public final class LabelSelectorText {
     private LabelSelectorText() {}
 
-    /// A plain map: `app=web,tier=front`, sorted by key; empty for an empty selector.
-    public static String ofMap(JsonNode map) {
-        Map<String, String> sorted = new TreeMap<>();
-        map.properties()
-                .forEach(entry ->
-                        sorted.put(
-                                entry.getKey(),
-                                entry.getKey() + "=" + entry.getValue().asText("")));
-        return String.join(",", sorted.values());
-    }
-
     /// `matchLabels` and `matchExpressions`, sorted by key.
     public static String of(JsonNode selector) {
         Map<String, List<String>> byKey = new TreeMap<>();

@@ -10,6 +10,7 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.util.Optional;
 
 /// A served resource: its definition and its verbs. A verb that a resource does not override fails
@@ -42,6 +43,16 @@ public interface Resource {
     /// @param resourceVersion text of the query parameter: empty, `0`, or a number
     default ApiObject get(NamespacedName name, String resourceVersion) {
         throw unsupported("get");
+    }
+
+    /// As [#get], but empty for NotFound.
+    default Optional<ApiObject> find(NamespacedName name, String resourceVersion) {
+        try {
+            return Optional.of(get(name, resourceVersion));
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.NOT_FOUND);
+            return Optional.empty();
+        }
     }
 
     /// Returns a subresource that is an object of another kind, or the object itself if it has no

@@ -225,4 +225,19 @@ public final class ResourceInformer implements AutoCloseable {
         reported.remove(name);
         listener.remove(name);
     }
+
+    /// As [#awaitSynced], with this timeout for each informer. An interrupt counts as a timeout.
+    public static boolean awaitAll(Iterable<ResourceInformer> informers, Duration timeout) {
+        try {
+            for (ResourceInformer each : informers) {
+                if (!each.awaitSynced(timeout)) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
 }

@@ -30,7 +30,7 @@ public record ConfigField(String path, JsonNode value, ConfigSource source) {
 
     /// Reads a file in YAML or JSON.
     public static ConfigField read(Path file) {
-        return parse(file, ReloadedFile.read(file));
+        return parse(file, ConfigSource.read(file));
     }
 
     /// Parses the text of a file. Repeated and unknown fields are errors.

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import io.leme.machinery.meta.status.FieldError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -86,5 +88,23 @@ public final class ConfigSource {
             return parent;
         }
         return (parent.isEmpty() ? "" : parent + ".") + context.getCurrentName();
+    }
+
+    /// Reads UTF-8, or UTF-16 after a byte order mark, as kube-apiserver does.
+    public static String read(Path file) {
+        byte[] bytes;
+        try {
+            bytes = Files.readAllBytes(file);
+        } catch (IOException e) {
+            throw new ConfigFileException(file, e);
+        }
+        boolean wide = bytes.length > 1 && (bytes[0] & 0xFE) == 0xFE && (bytes[1] & 0xFE) == 0xFE;
+        String text = new String(bytes, wide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+        int undecoded = text.indexOf('\uFFFD');
+        if (undecoded >= 0) {
+            long line = text.substring(0, undecoded + 1).lines().count();
+            throw new ConfigFileException(file, "line " + line + ": is not UTF-8");
+        }
+        return text;
     }
 }

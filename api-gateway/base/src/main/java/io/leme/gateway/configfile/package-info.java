@@ -1,5 +1,5 @@
-/// Parses configuration files, binds them to records ([ConfigField]) and reloads them
-/// ([ReloadedFile]). The reader of each file is in the package that the file configures.
+/// Parses configuration files, and binds them to records ([ConfigField]). The reader of each file
+/// is in the package that the file configures.
 ///
 /// Invariants: a file takes effect as a whole or not at all. Unknown fields are errors by default,
 /// because a misspelled rule would not be enforced. All errors are reported together, each with its

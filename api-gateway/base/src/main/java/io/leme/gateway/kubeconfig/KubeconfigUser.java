@@ -1,9 +1,10 @@
 package io.leme.gateway.kubeconfig;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ConfigFileException;
-import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.configfile.ConfigSource;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookUser;
 import io.leme.machinery.pki.IdentityFiles;
@@ -77,7 +78,7 @@ record KubeconfigUser(ConfigField user) {
                 return Optional.of(parser.apply("it", new String(text, StandardCharsets.UTF_8)));
             }
             return field.siblingFile()
-                    .map(each -> parser.apply(each.toString(), ReloadedFile.read(each)));
+                    .map(each -> parser.apply(each.toString(), ConfigSource.read(each)));
         } catch (PkiException | ConfigFileException unusable) {
             field.invalidWithoutValue(String.valueOf(unusable.getMessage()));
         } catch (IllegalArgumentException _) {
@@ -111,7 +112,7 @@ record KubeconfigUser(ConfigField user) {
     /// none, the last one is sent, as in Kubernetes.
     private WebhookClient.AuthorizationHeader rotated(Path tokenFile) {
         try {
-            var token = new ReloadedFile<String>(_ -> token(tokenFile), tokenFile);
+            var token = ReloadedFile.of(_ -> token(tokenFile), tokenFile);
             return () -> "Bearer " + token.latest();
         } catch (ConfigFileException unusable) {
             user.at("tokenFile").invalidWithoutValue(String.valueOf(unusable.getMessage()));
@@ -120,7 +121,7 @@ record KubeconfigUser(ConfigField user) {
     }
 
     private static String token(Path tokenFile) {
-        String token = ReloadedFile.read(tokenFile).strip();
+        String token = ConfigSource.read(tokenFile).strip();
         if (!TOKEN.matcher(token).matches()) {
             throw new ConfigFileException(tokenFile, NO_TOKEN);
         }

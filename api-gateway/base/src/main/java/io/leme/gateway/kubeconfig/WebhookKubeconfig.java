@@ -1,8 +1,8 @@
 package io.leme.gateway.kubeconfig;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ConfigField;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.outbound.HttpUrl;

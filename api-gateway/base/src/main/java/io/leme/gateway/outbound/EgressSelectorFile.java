@@ -1,9 +1,10 @@
 package io.leme.gateway.outbound;
 
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.leme.common.file.ReloadedFile;
 import io.leme.gateway.configfile.ConfigField;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,10 +139,9 @@ public final class EgressSelectorFile {
         Optional<Path> certificate = existing(tls.clientCert, "client cert");
         Optional<Path> key = existing(tls.clientKey, "client key");
         tls.self.requireValid();
-        var authorities = bundle.map(ReloadedFile::certificates);
-        var identity =
-                ReloadedFile.identity(
-                        new IdentityFiles(certificate.orElseThrow(), key.orElseThrow()));
+        var authorities = bundle.map(PemFiles::reloadedCertificates);
+        var identity = new IdentityFiles(certificate.orElseThrow(), key.orElseThrow()).reloaded();
+
         return () ->
                 new DialOptions(
                         Optional.of(authorities.map(ReloadedFile::latest).orElse(List.of())),

@@ -1,6 +1,7 @@
 package io.leme.gateway.outbound;
 
 import com.google.protobuf.ByteString;
+import io.leme.common.protobuf.RawProtobuf;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

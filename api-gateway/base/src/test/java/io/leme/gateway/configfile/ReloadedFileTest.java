@@ -2,6 +2,7 @@ package io.leme.gateway.configfile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
@@ -22,10 +23,10 @@ class ReloadedFileTest {
     void aChangeDuringAReloadDoesNotOutliveItsRevert() {
         Path file = write("first");
         var loaded =
-                new ReloadedFile<String>(
+                ReloadedFile.of(
                         previous -> {
                             previous.filter("first"::equals).ifPresent(_ -> write("third"));
-                            return ReloadedFile.read(file);
+                            return ConfigSource.read(file);
                         },
                         file);
         write("second");
@@ -45,9 +46,9 @@ class ReloadedFileTest {
                                         folder.resolve(name),
                                         Clock.systemUTC(),
                                         new SecureRandom()))
-                        .map(keys -> ReloadedFile.read(keys.authorityCertificate()))
+                        .map(keys -> ConfigSource.read(keys.authorityCertificate()))
                         .toList();
-        var loaded = ReloadedFile.certificates(write(texts.getFirst()));
+        var loaded = PemFiles.reloadedCertificates(write(texts.getFirst()));
 
         write(texts.getLast() + texts.getFirst().substring(0, 99));
 

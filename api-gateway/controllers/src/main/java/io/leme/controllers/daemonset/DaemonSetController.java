@@ -1,8 +1,8 @@
 package io.leme.controllers.daemonset;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.Ownership;

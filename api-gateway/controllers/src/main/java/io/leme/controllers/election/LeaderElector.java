@@ -1,6 +1,7 @@
 package io.leme.controllers.election;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiClient;
@@ -182,11 +183,8 @@ public final class LeaderElector {
 
     private void resign() {
         endTerm();
-        try {
-            var _ = Thread.startVirtualThread(this::release).join(RELEASE_WAIT);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(
+                () -> Thread.startVirtualThread(this::release).join(RELEASE_WAIT));
     }
 
     synchronized void release() {

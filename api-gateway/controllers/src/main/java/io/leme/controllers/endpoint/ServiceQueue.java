@@ -1,10 +1,10 @@
 package io.leme.controllers.endpoint;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
@@ -45,7 +45,9 @@ final class ServiceQueue {
         context.listen(
                 pods,
                 change -> {
-                    if (!(change instanceof InformerEvent.Updated(KubeObject before, KubeObject after))
+                    if (!(change
+                                    instanceof
+                                    InformerEvent.Updated(KubeObject before, KubeObject after))
                             || differ(before, after)) {
                         change.states().forEach(this::enqueueServicesOf);
                     }

@@ -29,7 +29,8 @@ import org.slf4j.event.Level;
 ///
 /// Threads: any. A key is synced by one thread at a time.
 public final class Controller {
-    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofMillis(5), Duration.ofMinutes(1));
+    private static final ExponentialBackoff BACKOFF =
+            new ExponentialBackoff(Duration.ofMillis(5), Duration.ofMinutes(1));
 
     /// A key that has failed this often in a row is logged once.
     private static final int LOGGED_FAILURE = 12;
@@ -73,7 +74,8 @@ public final class Controller {
     }
 
     /// Enqueues the objects that each change affects, which may be of another kind.
-    public void watchRelated(Informer informer, Function<InformerEvent, List<KubeObject>> affected) {
+    public void watchRelated(
+            Informer informer, Function<InformerEvent, List<KubeObject>> affected) {
         context.listen(informer, change -> enqueueAll(affected.apply(change)));
     }
 

@@ -234,7 +234,8 @@ public final class Informer {
             ScopedValue.where(FAILS_ON_UNREADABLE, false)
                     .run(() ->
                             cache.all()
-                                    .forEach(object -> report(listener, new InformerEvent.Added(object))));
+                                    .forEach(object ->
+                                            report(listener, new InformerEvent.Added(object))));
             listeners.add(listener);
         }
     }
@@ -260,7 +261,10 @@ public final class Informer {
             }
             KubeObject before = cache.put(object);
             unreadable.remove(object.key());
-            report(before == null ? new InformerEvent.Added(object) : new InformerEvent.Updated(before, object));
+            report(
+                    before == null
+                            ? new InformerEvent.Added(object)
+                            : new InformerEvent.Updated(before, object));
         }
     }
 

@@ -1,8 +1,8 @@
 package io.leme.controllers.job;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.job.JobStatusWriter.JobPodCounts;
 import io.leme.controllers.owner.Deadlines;
@@ -156,7 +156,8 @@ public final class JobController extends ObjectController {
 
     private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
-        if (change instanceof InformerEvent.Updated(KubeObject before, _) && isClaimedAlike(before, pod)) {
+        if (change instanceof InformerEvent.Updated(KubeObject before, _)
+                && isClaimedAlike(before, pod)) {
             if (pod.controller().filter(owner -> owner.is(ApiKind.JOB)).isPresent()
                     && !countsAlike(before, pod)) {
                 enqueueOwner(pod);

@@ -1,7 +1,7 @@
 package io.leme.controllers.job;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;

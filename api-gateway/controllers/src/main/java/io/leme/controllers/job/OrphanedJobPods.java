@@ -1,8 +1,8 @@
 package io.leme.controllers.job;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -36,7 +36,8 @@ final class OrphanedJobPods extends ObjectController {
         context.listen(
                 self.jobs,
                 change -> {
-                    if (change instanceof InformerEvent.Deleted || Jobs.isFinished(change.object())) {
+                    if (change instanceof InformerEvent.Deleted
+                            || Jobs.isFinished(change.object())) {
                         self.objects.controlledBy(change.object()).forEach(check);
                     }
                 });

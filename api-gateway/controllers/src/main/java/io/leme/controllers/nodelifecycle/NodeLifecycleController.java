@@ -1,8 +1,8 @@
 package io.leme.controllers.nodelifecycle;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;

@@ -1,9 +1,9 @@
 package io.leme.controllers.nodelifecycle;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiKind;
@@ -78,7 +78,9 @@ public final class PodGarbageCollector extends ObjectController {
         if (lacksNode(pod) || terminatesWithoutKubelet(pod)) {
             controller.enqueue(pod.key());
         }
-        if (change instanceof InformerEvent.Deleted || pod.isTerminating() || !pod.asPod().isTerminal()) {
+        if (change instanceof InformerEvent.Deleted
+                || pod.isTerminating()
+                || !pod.asPod().isTerminal()) {
             terminated.remove(pod.key());
         } else if (terminated.add(pod.key()) && terminated.size() > maxTerminated) {
             selection.enqueue(TERMINATED);

@@ -1,8 +1,8 @@
 package io.leme.controllers.nodelifecycle;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiKind;

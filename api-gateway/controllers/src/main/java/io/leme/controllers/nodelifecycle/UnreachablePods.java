@@ -1,9 +1,9 @@
 package io.leme.controllers.nodelifecycle;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.controllers.informer.StatusEdits;
@@ -30,7 +30,8 @@ final class UnreachablePods extends ObjectController {
         // Not on updates, because a kubelet that returns may report its pods before its node.
         self.controller.watch(
                 self.objects,
-                change -> change instanceof InformerEvent.Added && change.object().asPod().isReady());
+                change ->
+                        change instanceof InformerEvent.Added && change.object().asPod().isReady());
         self.controller.watchRelated(
                 self.nodes,
                 change ->

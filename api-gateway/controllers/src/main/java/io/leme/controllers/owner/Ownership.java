@@ -2,10 +2,10 @@ package io.leme.controllers.owner;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;

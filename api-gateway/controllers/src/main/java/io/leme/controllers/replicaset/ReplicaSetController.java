@@ -1,9 +1,9 @@
 package io.leme.controllers.replicaset;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.owner.Deadlines;
 import io.leme.controllers.owner.Ownership;
@@ -146,7 +146,9 @@ public final class ReplicaSetController extends ObjectController {
             }
         }
         change.states().forEach(state -> objects.ownerOf(state).ifPresent(this::schedule));
-        if (claimMayChange && pod.controller().isEmpty() && !(change instanceof InformerEvent.Deleted)) {
+        if (claimMayChange
+                && pod.controller().isEmpty()
+                && !(change instanceof InformerEvent.Deleted)) {
             objects.in(pod.namespace()).stream()
                     .filter(set -> pod.matches(set.podSelector()))
                     .forEach(this::schedule);

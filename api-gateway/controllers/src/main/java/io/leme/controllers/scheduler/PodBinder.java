@@ -1,11 +1,11 @@
 package io.leme.controllers.scheduler;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.scheduler.volume.StorageObjects;
 import io.leme.controllers.scheduler.volume.VolumePlan;
 import io.leme.controllers.scheduler.volume.VolumePreBinder;

@@ -1,8 +1,8 @@
 package io.leme.controllers.scheduler;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.scheduler.device.DynamicResources;
 import io.leme.controllers.scheduler.filter.Obstacle;
 import io.leme.controllers.scheduler.model.PendingPod;
@@ -115,7 +115,9 @@ final class SchedulerInbox implements DynamicResources.Listener {
         context.listen(
                 context.informer(kind),
                 change -> {
-                    if (!(change instanceof InformerEvent.Updated(KubeObject before, KubeObject after))
+                    if (!(change
+                                    instanceof
+                                    InformerEvent.Updated(KubeObject before, KubeObject after))
                             || differs.test(before, after)) {
                         add(notice.apply(change.object().key()));
                     }

@@ -2,8 +2,8 @@ package io.leme.controllers.statefulset;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.StatusEdits;
 import io.leme.controllers.owner.Deadlines;

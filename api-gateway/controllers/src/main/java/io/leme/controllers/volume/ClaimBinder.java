@@ -2,9 +2,9 @@ package io.leme.controllers.volume;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiKind;

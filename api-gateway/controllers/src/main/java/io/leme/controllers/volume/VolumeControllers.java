@@ -1,8 +1,8 @@
 package io.leme.controllers.volume;
 
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 

@@ -3,7 +3,7 @@ package io.leme.gateway.encryption;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ConfigFileException;
-import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.configfile.ConfigSource;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.GroupResource;
@@ -78,7 +78,7 @@ public final class EncryptionFile {
 
     /// @throws ConfigFileException with all errors of the file, and none of its keys
     public static EncryptionConfig read(Path file) {
-        String text = ReloadedFile.read(file);
+        String text = ConfigSource.read(file);
         if (text.isEmpty()) {
             throw new ConfigFileException(
                     file, "the encryption provider configuration file is empty");

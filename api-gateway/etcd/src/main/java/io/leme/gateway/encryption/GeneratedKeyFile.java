@@ -1,8 +1,8 @@
 package io.leme.gateway.encryption;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
 import io.leme.gateway.encryption.cipher.Secretbox;
-import io.leme.machinery.pki.AtomicFiles;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -28,8 +28,8 @@ public final class GeneratedKeyFile {
     /// Writes the file for its owner alone. It is on disk when this returns, so no crash leaves
     /// encrypted values without their key.
     public static void write(Path file, String text) {
-        AtomicFiles.writeSecret(file, text);
-        AtomicFiles.syncFolder(file.toAbsolutePath().resolveSibling("."));
+        DurableFiles.writeSecret(file, text);
+        DurableFiles.sync(file.toAbsolutePath().resolveSibling("."));
     }
 
     /// Secretbox, because its key needs no rotation however many values it encrypts.

@@ -51,7 +51,8 @@ final class ChangeListReader {
     private long responseBytes;
 
     /// @param limit 0 for the default
-    ChangeListReader(HistorySources sources, ChangeSelector selector, long limit, HistoryCaller caller) {
+    ChangeListReader(
+            HistorySources sources, ChangeSelector selector, long limit, HistoryCaller caller) {
         this.sources = sources;
         this.store = new StoreHistory(sources);
         this.selector = selector;

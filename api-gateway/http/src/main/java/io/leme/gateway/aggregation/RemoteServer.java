@@ -29,7 +29,8 @@ public final class RemoteServer implements AutoCloseable {
     /// Short, because a test may send the port of a simulated pod to a program at any time.
     private static final Duration WHILE_SIMULATED = Duration.ofSeconds(1);
 
-    private static final ExponentialBackoff WHILE_MISSING = ExponentialBackoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff WHILE_MISSING =
+            ExponentialBackoff.upTo(Duration.ofSeconds(1));
     private static final int MAX_RESOURCE_LIST_BYTES = 1 << 20;
 
     /// How often a check asks for an address, so that one broken endpoint does not fail it.

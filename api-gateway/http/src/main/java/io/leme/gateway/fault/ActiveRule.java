@@ -71,7 +71,8 @@ final class ActiveRule {
                 : Optional.empty();
     }
 
-    private synchronized Optional<InjectedFault> draw(FaultTarget target, List<FaultType> possible) {
+    private synchronized Optional<InjectedFault> draw(
+            FaultTarget target, List<FaultType> possible) {
         String step = possible.getFirst().text() + " ";
         Tally tally = tally(step + target.identity());
         long ordinal = ++tally.seen;
@@ -81,7 +82,8 @@ final class ActiveRule {
         double chance = random.nextDouble();
         if (!isChaos()) {
             return chance < spec.probability()
-                    ? Optional.of(new InjectedFault(this, spec.fault(), spec.duration(), target, ordinal))
+                    ? Optional.of(
+                            new InjectedFault(this, spec.fault(), spec.duration(), target, ordinal))
                     : Optional.empty();
         }
         Optional<ChaosMix.Share> share =

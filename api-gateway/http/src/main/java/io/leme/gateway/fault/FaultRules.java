@@ -88,7 +88,8 @@ public final class FaultRules implements MemoryKind<FaultSpec> {
     }
 
     /// Lets every rule count a target, so that its picks don't depend on those of others.
-    static List<InjectedFault> pick(List<ActiveRule> rules, FaultTarget target, List<FaultType> possible) {
+    static List<InjectedFault> pick(
+            List<ActiveRule> rules, FaultTarget target, List<FaultType> possible) {
         return rules.stream().flatMap(rule -> rule.pick(target, possible).stream()).toList();
     }
 }

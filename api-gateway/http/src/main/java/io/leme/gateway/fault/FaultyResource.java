@@ -18,7 +18,6 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +57,8 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
                 .orElseGet(() -> real.list(namespace, options));
     }
 
-    private static <T> Optional<T> first(List<InjectedFault> faults, Function<InjectedFault, Optional<T>> read) {
+    private static <T> Optional<T> first(
+            List<InjectedFault> faults, Function<InjectedFault, Optional<T>> read) {
         return ofType(faults, FaultType.STALE_READ).stream()
                 .flatMap(fault -> read.apply(fault).stream())
                 .findFirst();
@@ -185,7 +185,8 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
         List<InjectedFault> faults =
                 begin(FaultType.TIMEOUT_AFTER_WRITE, FaultType.CONFLICT, FaultType.LOST_LEASE);
         conflict(faults, name, present -> ObjectMeta.of(sent.apply(present)).resourceVersion());
-        for (InjectedFault fault : dryRun ? List.<InjectedFault>of() : ofType(faults, FaultType.LOST_LEASE)) {
+        for (InjectedFault fault :
+                dryRun ? List.<InjectedFault>of() : ofType(faults, FaultType.LOST_LEASE)) {
             find(name)
                     .ifPresent(present ->
                             new LeaseTakeover(real, name, fault, rules.wallClock())
@@ -232,12 +233,7 @@ record FaultyResource(Resource real, FaultTarget target, FaultRules rules) imple
     }
 
     private Optional<ObjectNode> find(NamespacedName name) {
-        try {
-            return Optional.of(real.get(name, "").tree());
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return Optional.empty();
-        }
+        return real.find(name, "").map(ApiObject::tree);
     }
 
     private static <T> T write(List<InjectedFault> faults, boolean dryRun, Supplier<T> verb) {

@@ -8,7 +8,8 @@ import java.time.Duration;
 /// A fault that a rule has picked for a target.
 ///
 /// @param ordinal of the target among equal ones, from 1
-record InjectedFault(ActiveRule rule, FaultType type, Duration duration, FaultTarget target, long ordinal) {
+record InjectedFault(
+        ActiveRule rule, FaultType type, Duration duration, FaultTarget target, long ordinal) {
     /// Counts the fault and lists it in the status of its rule.
     ///
     /// @param effect what the client gets

@@ -18,7 +18,8 @@ import org.slf4j.LoggerFactory;
 
 /// Lets another holder take a Lease just before its holder renews it. The other one never renews
 /// it, and releases it when the rule is deleted.
-record LeaseTakeover(Resource leases, NamespacedName name, InjectedFault fault, InstantSource wallClock) {
+record LeaseTakeover(
+        Resource leases, NamespacedName name, InjectedFault fault, InstantSource wallClock) {
     private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("fault-injection");
     private static final GroupResource LEASES = new GroupResource("coordination.k8s.io", "leases");
     private static final Logger LOG = LoggerFactory.getLogger(LeaseTakeover.class);

@@ -3,7 +3,6 @@ package io.leme.gateway.aggregation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.outbound.DialOptions;
 import io.leme.gateway.webhook.ServiceReference;
 import io.leme.gateway.webhook.ServiceResolver;
@@ -40,7 +39,7 @@ class RemoteConnectionsTest {
         var pki = PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom());
         IdentityFiles files = pki.identity("old", CertificateProfile.client("front"));
         IdentityFiles next = pki.identity("new", CertificateProfile.client("front"));
-        var identity = ReloadedFile.identity(files);
+        var identity = files.reloaded();
         var connections =
                 new RemoteConnections(API, _ -> POD, () -> Optional.of(identity.latest()));
         connections.enable();

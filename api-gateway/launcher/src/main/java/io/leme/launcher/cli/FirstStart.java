@@ -1,8 +1,8 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.UpDataDirectory;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;

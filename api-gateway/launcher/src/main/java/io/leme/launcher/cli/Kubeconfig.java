@@ -2,8 +2,8 @@ package io.leme.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
@@ -27,7 +27,7 @@ record Kubeconfig(String server, Optional<String> serverName, Path authority) {
                         : certified(pem(admin.certificate()), pem(admin.key()));
         String text = text(UpCertificates.ADMIN_NAME, credentials);
         if (!Files.exists(file) || !Files.readString(file).equals(text)) {
-            AtomicFiles.writeSecret(file, text);
+            DurableFiles.writeSecret(file, text);
         }
     }
 

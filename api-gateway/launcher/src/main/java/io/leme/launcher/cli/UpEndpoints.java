@@ -1,8 +1,8 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
-import io.leme.machinery.pki.AtomicFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -15,7 +15,8 @@ import java.util.Properties;
 /// @param gateway URL for Kubernetes clients
 record UpEndpoints(String store, String gateway) {
     void writeTo(UpDataDirectory data) {
-        AtomicFiles.writePublic(data.endpoints(), "store=" + store + "\ngateway=" + gateway + "\n");
+        DurableFiles.writePublic(
+                data.endpoints(), "store=" + store + "\ngateway=" + gateway + "\n");
     }
 
     /// @throws StartupException if `leme up` has never run in this directory

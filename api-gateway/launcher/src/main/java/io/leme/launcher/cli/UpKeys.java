@@ -1,5 +1,6 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TokenKeyFiles;
@@ -10,7 +11,6 @@ import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.MachineContext;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.pki.IdentityFiles;
@@ -126,7 +126,7 @@ final class UpKeys implements MachineContext.Keys {
         }
         Path file = data.root().resolve("tokens.csv");
         String others = given.isPresent() ? Files.readString(given.get()) + "\n" : "";
-        AtomicFiles.writeSecret(
+        DurableFiles.writeSecret(
                 file,
                 "%s%s,%s,admin,\"%s\"\n"
                         .formatted(
@@ -168,7 +168,7 @@ final class UpKeys implements MachineContext.Keys {
         String text = files.stream().map(UpKeys::certificates).collect(Collectors.joining());
         if (Files.notExists(file)
                 || !Files.readString(file, StandardCharsets.ISO_8859_1).equals(text)) {
-            AtomicFiles.writePublic(file, text);
+            DurableFiles.writePublic(file, text);
         }
         return file;
     }

@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
+import io.leme.common.file.DurableFiles;
 import io.leme.controllers.config.ControlPlaneMachine;
 import io.leme.controllers.config.JoinCredentials;
 import io.leme.controllers.config.WorkerSettings;
@@ -13,7 +14,6 @@ import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.MachineFiles;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -124,7 +124,7 @@ final class UpWorkers {
         }
         WorkerSettings workers = remember(settings, cluster);
         if (data.workersMarker().toFile().length() == 0) {
-            AtomicFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
+            DurableFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
         }
         var machine =
                 new ControlPlaneMachine(

@@ -6,7 +6,7 @@ import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.machinery.pki.ClusterKeys;
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /// @param progress is told why it waits
 public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<String> progress) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterCatchUp.class);
-    private static final Backoff PAUSES = new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
+    private static final ExponentialBackoff PAUSES =
+            new ExponentialBackoff(Duration.ofSeconds(1), Duration.ofSeconds(8));
     private static final String ACCEPT = "--accept-older-keys";
 
     /// What `leme up` has to do next.

@@ -1,7 +1,7 @@
 package io.leme.launcher.machine;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.server.StartupException;
-import io.leme.machinery.pki.AtomicFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -24,7 +24,7 @@ public final class DirectoryLock {
     ///
     /// @throws StartupException if another process holds the directory
     public static Closeable acquire(Path file) throws IOException {
-        AtomicFiles.createFolder(file.resolveSibling(""));
+        DurableFiles.createPrivate(file.resolveSibling(""));
         FileChannel channel =
                 FileChannel.open(
                         file,

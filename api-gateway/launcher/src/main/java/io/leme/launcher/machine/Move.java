@@ -1,5 +1,6 @@
 package io.leme.launcher.machine;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.server.AdvertisedAddress;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.MoveOptions;
@@ -7,7 +8,6 @@ import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.meta.format.IpAddress;
-import io.leme.machinery.pki.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -84,8 +84,8 @@ public record Move(UpDataDirectory data) {
                             .formatted(saved.name(), saved.peerUrl()));
         }
         if (!Files.exists(marker())) {
-            AtomicFiles.writePublic(marker(), saved.peerUrl());
-            AtomicFiles.syncFolder(data.cluster());
+            DurableFiles.writePublic(marker(), saved.peerUrl());
+            DurableFiles.sync(data.cluster());
         }
         SavedFlags flags = saved.flags();
         files.save(
@@ -122,6 +122,6 @@ public record Move(UpDataDirectory data) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        AtomicFiles.syncFolder(data.cluster());
+        DurableFiles.sync(data.cluster());
     }
 }

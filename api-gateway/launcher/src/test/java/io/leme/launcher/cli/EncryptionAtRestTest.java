@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.kv.ByteSequence;
+import io.leme.common.file.DurableFiles;
 import io.leme.common.lifecycle.Closer;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.Promised;
@@ -13,7 +14,6 @@ import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.gateway.telemetry.Samples;
 import io.leme.machinery.meta.GroupResource;
-import io.leme.machinery.pki.AtomicFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -174,7 +174,7 @@ class EncryptionAtRestTest {
     }
 
     private static void configure(Path file, String providers) {
-        AtomicFiles.writeSecret(
+        DurableFiles.writeSecret(
                 file,
                 """
                 apiVersion: apiserver.config.k8s.io/v1

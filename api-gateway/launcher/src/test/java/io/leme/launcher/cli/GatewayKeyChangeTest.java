@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.common.file.DurableFiles;
 import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
 import io.leme.fixtures.Promised;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
@@ -61,7 +61,7 @@ class GatewayKeyChangeTest {
             String oldToken = token(oldClient);
 
             for (String file : BUNDLES) {
-                AtomicFiles.writePublic(
+                DurableFiles.writePublic(
                         folder.resolve("pki/" + file), read("pki/" + file) + read("next/" + file));
             }
             replace(List.of("service-accounts.key", "server.key", "server.crt"));
@@ -130,7 +130,7 @@ class GatewayKeyChangeTest {
 
     private void replace(List<String> files) throws IOException {
         for (String file : files) {
-            AtomicFiles.writeSecret(folder.resolve("pki/" + file), read("next/" + file));
+            DurableFiles.writeSecret(folder.resolve("pki/" + file), read("next/" + file));
         }
     }
 

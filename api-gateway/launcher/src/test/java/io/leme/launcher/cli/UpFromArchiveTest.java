@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.cli.StoreCommands;
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.Promised;
 import io.leme.launcher.process.RawClient;
@@ -13,7 +14,6 @@ import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.cli.snapshot.SnapshotCommands;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.leme.launcher.process;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.Programs;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.leme.launcher.process;
 
-import io.leme.machinery.pki.AtomicFiles;
+import io.leme.common.file.DurableFiles;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
@@ -23,8 +23,8 @@ public final class SharedKeys {
 
     /// Creates a folder of keys that has the authority and the identity `admin`.
     public static synchronized PkiDirectory in(Path folder) throws IOException {
-        AtomicFiles.createFolder(folder);
-        FILES.forEach((name, text) -> AtomicFiles.writeSecret(folder.resolve(name), text));
+        DurableFiles.createPrivate(folder);
+        FILES.forEach((name, text) -> DurableFiles.writeSecret(folder.resolve(name), text));
         PkiDirectory keys = KeyFolders.open(folder);
         if (FILES.isEmpty()) {
             keys.identity("admin", ADMIN);

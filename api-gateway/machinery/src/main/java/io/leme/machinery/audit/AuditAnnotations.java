@@ -2,7 +2,6 @@ package io.leme.machinery.audit;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /// The annotations of the audit events of one request. Thread-safe: take [#current] on the thread
@@ -54,20 +53,6 @@ public final class AuditAnnotations {
             synchronized (values) {
                 values.putIfAbsent(key, value);
             }
-        }
-    }
-
-    /// Adds an annotation if the request is audited at that level or a higher one.
-    public void add(AuditLevel from, String key, String value) {
-        if (level.isAtLeast(from)) {
-            add(key, value);
-        }
-    }
-
-    /// Visits the annotations in the order of their keys.
-    public void forEach(BiConsumer<String, String> visitor) {
-        synchronized (values) {
-            values.forEach(visitor);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.tls.Identity;
 import io.leme.common.tls.IdentityKeyManager;
 import io.leme.common.x509.ChainTrustManager;
@@ -61,8 +62,10 @@ public final class ClientTls {
     public static X509ExtendedTrustManager trustManager(
             Optional<Path> authorities, InstantSource clock) {
         if (authorities.isPresent()) {
-            return new ChainTrustManager(
-                    new CurrentAuthorities(() -> PemFiles.certificates(authorities.get())), clock);
+            Path file = authorities.get();
+            ReloadedFile<ChainVerifier> verifier =
+                    ReloadedFile.of(_ -> new ChainVerifier(PemFiles.certificates(file)), file);
+            return new ChainTrustManager(verifier::latest, clock);
         }
         return new ChainTrustManager(SystemAuthorities::verifier, clock);
     }

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -86,22 +87,22 @@ public record ClusterKeys(long generation, Map<String, String> files) {
     public void writeTo(Path folder) throws IOException {
         for (String pair : PAIRS) {
             Path parent = folder.resolve(pair).resolveSibling("");
-            AtomicFiles.createFolder(parent);
+            DurableFiles.createPrivate(parent);
             for (String suffix : SUFFIXES) {
                 Path file = folder.resolve(pair + suffix);
                 String text = files.get(pair + suffix);
                 if (text == null) {
                     Files.deleteIfExists(file);
                 } else if (suffix.endsWith(KEY)) {
-                    AtomicFiles.writeSecret(file, text);
+                    DurableFiles.writeSecret(file, text);
                 } else {
-                    AtomicFiles.writePublic(file, text);
+                    DurableFiles.writePublic(file, text);
                 }
             }
-            AtomicFiles.syncFolder(parent);
+            DurableFiles.sync(parent);
         }
-        AtomicFiles.writePublic(folder.resolve(GENERATION), generation + "\n");
-        AtomicFiles.syncFolder(folder);
+        DurableFiles.writePublic(folder.resolve(GENERATION), generation + "\n");
+        DurableFiles.sync(folder);
     }
 
     public Phase phase() {

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.tls.Identity;
 import java.nio.file.Path;
 
@@ -23,5 +24,10 @@ public record IdentityFiles(Path certificate, Path key) {
             throw new PkiException(key + " does not belong to " + certificate);
         }
         return identity;
+    }
+
+    /// Keeps the previous pair while only one of the files has been replaced.
+    public ReloadedFile<Identity> reloaded() {
+        return ReloadedFile.of(_ -> readPair(), certificate, key);
     }
 }

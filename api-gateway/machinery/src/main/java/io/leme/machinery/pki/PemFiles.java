@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.pem.PemBlock;
 import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
@@ -28,9 +29,14 @@ public final class PemFiles {
         return unchecked(() -> new PemFile(file).pemCertificates());
     }
 
-    /// For a file that is read again, and may be half written: an incomplete block is an error.
-    public static List<X509Certificate> completeCertificates(Path file) {
-        return unchecked(() -> PemFile.complete(file).pemCertificates());
+    /// A reload refuses an incomplete block, because the file may be half written.
+    public static ReloadedFile<List<X509Certificate>> reloadedCertificates(Path file) {
+        return ReloadedFile.of(
+                previous ->
+                        previous.isEmpty()
+                                ? certificates(file)
+                                : unchecked(() -> PemFile.complete(file).pemCertificates()),
+                file);
     }
 
     /// @param name of the text in errors

@@ -1,5 +1,6 @@
 package io.leme.machinery.pki;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ public final class PkiDirectory {
     ///
     /// @throws PkiException if the existing authority is incomplete or has expired
     public static PkiDirectory open(Path folder, InstantSource clock, SecureRandom random) {
-        AtomicFiles.createFolder(folder);
+        DurableFiles.createPrivate(folder);
         return new PkiDirectory(folder, clock, random);
     }
 
@@ -195,8 +196,8 @@ public final class PkiDirectory {
     }
 
     private static void write(IdentityFiles files, Identity identity) {
-        AtomicFiles.writeSecret(files.key(), PemFiles.keyText(identity));
-        AtomicFiles.writePublic(
+        DurableFiles.writeSecret(files.key(), PemFiles.keyText(identity));
+        DurableFiles.writePublic(
                 files.certificate(),
                 identity.chain().stream().map(PemFiles::text).collect(Collectors.joining()));
     }

@@ -18,9 +18,9 @@ import org.slf4j.event.Level;
 /// Keys that wait to be processed, and the workers that process them. A key is in the queue at most
 /// once, which bounds the queue, and is never processed by two workers at once.
 ///
-/// A key that fails, or is not done, comes back after the pause of the [ExponentialBackoff], until it
-/// succeeds. A conflict comes back without a pause at first, because the next attempt reads a newer
-/// state.
+/// A key that fails, or is not done, comes back after the pause of the [ExponentialBackoff], until
+/// it succeeds. A conflict comes back without a pause at first, because the next attempt reads a
+/// newer state.
 ///
 /// Keys whose requests hang, as in a webhook, hold up no others. The workers double while all of
 /// them are stuck, and a key that was slow to fail is retried by separate workers. A queue with one
@@ -103,7 +103,8 @@ public final class WorkQueue<K> implements AutoCloseable {
     }
 
     /// @param workers how many keys are processed at once while none hangs
-    public WorkQueue(QueueThreads threads, int workers, ExponentialBackoff backoff, Processor<K> processor) {
+    public WorkQueue(
+            QueueThreads threads, int workers, ExponentialBackoff backoff, Processor<K> processor) {
         this.threads = threads;
         this.usual = new Lane(workers);
         this.slow = new Lane(SLOW_WORKERS);

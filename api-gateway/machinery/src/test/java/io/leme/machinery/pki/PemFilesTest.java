@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class PemFilesTest {
     void ellipticCurveKeysAreWrittenWithTheirPublicKey(@TempDir Path folder) {
         Identity identity = authority().self();
         Path file = folder.resolve("ca.key");
-        AtomicFiles.writeSecret(file, PemFiles.keyText(identity));
+        DurableFiles.writeSecret(file, PemFiles.keyText(identity));
 
         var read = PemFiles.privateKey(file);
 

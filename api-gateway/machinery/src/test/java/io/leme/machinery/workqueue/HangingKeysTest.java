@@ -72,7 +72,10 @@ class HangingKeysTest {
         var threads = new QueueThreads("test", counting, clock.unscaledTimers(), () -> {});
         var queue =
                 new WorkQueue<Integer>(
-                        threads, size, ExponentialBackoff.upTo(Duration.ofSeconds(1)), this::process);
+                        threads,
+                        size,
+                        ExponentialBackoff.upTo(Duration.ofSeconds(1)),
+                        this::process);
         IntStream.range(0, keys).forEach(queue::add);
         return queue;
     }

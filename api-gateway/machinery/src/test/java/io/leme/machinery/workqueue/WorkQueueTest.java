@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
 class WorkQueueTest {
-    private static final ExponentialBackoff BACKOFF = new ExponentialBackoff(Duration.ofMillis(1), Duration.ofMillis(4));
+    private static final ExponentialBackoff BACKOFF =
+            new ExponentialBackoff(Duration.ofMillis(1), Duration.ofMillis(4));
 
     private volatile Instant now = Instant.EPOCH;
     private final ClusterClock clock =

@@ -17,6 +17,7 @@ import io.leme.machinery.codec.defaults.Defaulting;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.FieldErrors;
 import io.leme.machinery.view.PodView;
@@ -297,7 +298,7 @@ final class TableDrivenStrategy implements ResourceStrategy {
     private static String selector(ObjectNode object) {
         JsonNode selector = object.at("/spec/selector");
         boolean plain = !selector.has("matchLabels") && !selector.has("matchExpressions");
-        return plain ? LabelSelectorText.ofMap(selector) : LabelSelectorText.of(selector);
+        return plain ? LabelSelector.ofLabels(selector).toString() : LabelSelectorText.of(selector);
     }
 
     private static Set<String> names(ObjectNode object, ObjectNode current) {

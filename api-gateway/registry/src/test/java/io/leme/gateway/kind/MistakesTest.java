@@ -10,10 +10,12 @@ import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
+import io.leme.machinery.meta.option.PropagationPolicy;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -113,7 +115,14 @@ class MistakesTest extends EngineFixture {
                             json);
                 } finally {
                     resource.delete(
-                            RequestContext.GATEWAY, made.name(), ApiDeleteOptions.BACKGROUND);
+                            RequestContext.GATEWAY,
+                            made.name(),
+                            new ApiDeleteOptions(
+                                    false,
+                                    "",
+                                    "",
+                                    Optional.empty(),
+                                    Optional.of(PropagationPolicy.BACKGROUND)));
                 }
             } else {
                 resource.create(RequestContext.GATEWAY, namespace, wrong, DRY_RUN);

@@ -16,7 +16,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -110,15 +109,10 @@ public final class AuthenticationConfigMaps {
 
     /// The resource version of the authorities in the cache; empty if they are not there.
     public String version() {
-        try {
-            return ensuring.resource(CONFIG_MAPS)
-                    .get(new NamespacedName(NAMESPACE, AUTHENTICATION), "0")
-                    .meta()
-                    .resourceVersion();
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return "";
-        }
+        return ensuring.resource(CONFIG_MAPS)
+                .find(new NamespacedName(NAMESPACE, AUTHENTICATION), "0")
+                .map(found -> found.meta().resourceVersion())
+                .orElse("");
     }
 
     private void add(Authorities authorities) {

@@ -41,7 +41,8 @@ public final class LocalApiServices implements AutoCloseable {
     private static final String MANAGED = "kube-aggregator.kubernetes.io/automanaged";
     private static final String WHILE_SERVED = "true";
 
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofSeconds(1));
 
     private final IdempotentCreator ensuring;
     private final List<GroupVersion> builtIn;

@@ -36,7 +36,8 @@ public final class NamespaceController implements AutoCloseable {
 
     static final int DELETION_THREADS = 4;
 
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(5));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
     private final Duration deletionDelay;
     private final InstantSource clock;

@@ -32,7 +32,8 @@ import java.util.stream.Stream;
 /// Threads. One follows each protected kind; workers write. The controllers of
 /// kube-controller-manager may do the same beside them.
 public final class StorageProtectionController implements AutoCloseable {
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofSeconds(1));
     private static final int WORKERS = 2;
 
     private final WorkQueue<ProtectedObject> queue;

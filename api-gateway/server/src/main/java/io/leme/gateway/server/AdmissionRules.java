@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.file.ReloadedFile;
 import io.leme.gateway.admission.PolicyExpressionCheck;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.config.StaticManifests;
@@ -13,7 +14,6 @@ import io.leme.gateway.admission.webhook.ValidatingWebhooks;
 import io.leme.gateway.admission.webhook.WebhookContext;
 import io.leme.gateway.cel.RequestExpressions;
 import io.leme.gateway.config.BuiltInPlugin;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.registry.CatalogTypes;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;

@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.file.ReloadedFile;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
@@ -18,7 +19,6 @@ import io.leme.gateway.config.IdentityProviders;
 import io.leme.gateway.config.OpenIdSettings;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.config.WebhookSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.openid.AuthenticationFile;
 import io.leme.gateway.openid.OpenIdAuthenticator;
@@ -46,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,7 +64,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         var accounts =
                 new ServiceAccountTokens(
                         keys.get(), scope, context.wallClock(), UUID::randomUUID, tokenObjects);
-        context.closer().add(keys.follow("token-keys", accounts::use));
+        follow(context, "token-keys", keys, accounts::use);
         List<Authenticator> authenticators = new ArrayList<>();
         trust.believedProxy()
                 .map(proxy ->
@@ -92,10 +93,10 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
     /// Verifies certificates by the authorities that a file has at the time.
     private static CertificateAuthenticator certificates(
             Path file, RevocationCheck.Source revocations, WiringContext context) {
-        var authorities = ReloadedFile.certificates(file);
+        var authorities = PemFiles.reloadedCertificates(file);
         var authenticator =
                 new CertificateAuthenticator(authorities, revocations, context.wallClock());
-        context.closer().add(authorities.follow("authorities", _ -> authenticator.forget()));
+        follow(context, "authorities", authorities, _ -> authenticator.forget());
         return authenticator;
     }
 
@@ -240,5 +241,17 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         private static GroupVersionResource core(String resource) {
             return new GroupVersionResource("", "v1", resource);
         }
+    }
+
+    /// Reports each new value, until the gateway stops.
+    private static <T> void follow(
+            WiringContext context, String thread, ReloadedFile<T> file, Consumer<T> changed) {
+        PeriodicTask.Task check =
+                () -> {
+                    if (file.reload()) {
+                        changed.accept(file.get());
+                    }
+                };
+        context.closer().add(PeriodicTask.start(thread, ReloadedFile.INTERVAL, check));
     }
 }

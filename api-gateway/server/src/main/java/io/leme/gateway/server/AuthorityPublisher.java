@@ -1,12 +1,13 @@
 package io.leme.gateway.server;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ProxyHeaders;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.controller.AuthenticationConfigMaps;
 import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.pki.PemFiles;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -53,12 +54,12 @@ final class AuthorityPublisher {
         maps = new AuthenticationConfigMaps(catalog, clock);
         this.trust = trust;
         this.nanoTime = nanoTime;
-        roots = trust.rootAuthority().map(ReloadedFile::certificates);
-        clients = trust.clientAuthority().map(ReloadedFile::certificates);
+        roots = trust.rootAuthority().map(PemFiles::reloadedCertificates);
+        clients = trust.clientAuthority().map(PemFiles::reloadedCertificates);
         proxies =
                 trust.frontProxy()
                         .map(FrontProxySettings::authority)
-                        .map(ReloadedFile::certificates);
+                        .map(PemFiles::reloadedCertificates);
         history = trust.rootAuthority().map(AuthorityHistory::new);
         root = readRoot();
         boolean _ = publish(root.withdrawn());

@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.OpenHealth;
@@ -13,7 +14,6 @@ import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;

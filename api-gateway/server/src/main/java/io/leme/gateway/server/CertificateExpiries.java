@@ -1,11 +1,12 @@
 package io.leme.gateway.server;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,7 +51,7 @@ final class CertificateExpiries {
                 .filter(Files::isRegularFile)
                 .forEach(file ->
                         attempt(() ->
-                                authorities.computeIfAbsent(file, ReloadedFile::certificates)));
+                                authorities.computeIfAbsent(file, PemFiles::reloadedCertificates)));
         List<IdentityFiles> pairs = new ArrayList<>(List.of(settings.identity()));
         settings.serving().connections().sniCertificates().forEach(each -> pairs.add(each.files()));
         trust.frontProxy().flatMap(FrontProxySettings::clientIdentity).ifPresent(pairs::add);
@@ -60,7 +61,7 @@ final class CertificateExpiries {
         pairs.removeIf(pair ->
                 !Files.isRegularFile(pair.certificate()) || !Files.isRegularFile(pair.key()));
         pairs.forEach(
-                pair -> attempt(() -> identities.computeIfAbsent(pair, ReloadedFile::identity)));
+                pair -> attempt(() -> identities.computeIfAbsent(pair, IdentityFiles::reloaded)));
         Map<Path, Instant> expiries = new HashMap<>();
         authorities.forEach((file, each) -> expiries.put(file, firstExpiry(each.latest())));
         identities.forEach((pair, each) ->

@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.admission.AdmissionGate;
@@ -11,7 +12,6 @@ import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.gateway.controller.EventTtlController;
 import io.leme.gateway.controller.LocalApiServices;
@@ -34,6 +34,7 @@ import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -285,7 +286,7 @@ record ControllerStage(
             Optional<ReloadedFile<Identity>> identity =
                     trust.frontProxy()
                             .flatMap(FrontProxySettings::clientIdentity)
-                            .map(ReloadedFile::identity);
+                            .map(IdentityFiles::reloaded);
             return new RemoteServers(
                     lookup,
                     access.services(),

@@ -1,5 +1,6 @@
 package io.leme.gateway.server;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.TokenFileAuthenticator;
@@ -7,7 +8,6 @@ import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.TokenKeyFiles;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.openid.AuthenticationFile;
 import io.leme.gateway.outbound.EgressSelector;
 import io.leme.machinery.pki.PemFiles;
@@ -34,23 +34,18 @@ public final class CredentialFiles {
     /// Keeps the previous keys while the signing key is not among the verifying ones, because the
     /// files are replaced one after the other.
     static ReloadedFile<TokenKeys> reloadedKeys(TokenKeyFiles files) {
-        return new ReloadedFile<>(
+        return ReloadedFile.of(
                 previous -> previous.isEmpty() ? keys(files) : changedKeys(files),
                 Stream.concat(Stream.of(files.signing()), files.verifying().stream())
                         .toArray(Path[]::new));
     }
 
     private static TokenKeys changedKeys(TokenKeyFiles files) {
-        try {
-            TokenKeys keys = keys(files);
-            if (!keys.verifyOwnTokens()) {
-                throw new PkiException(
-                        files.signing() + " belongs to no key in " + files.verifying());
-            }
-            return keys;
-        } catch (StartupException unusable) {
-            throw new PkiException(String.valueOf(unusable.getMessage()), unusable);
+        TokenKeys keys = keys(files);
+        if (!keys.verifyOwnTokens()) {
+            throw new PkiException(files.signing() + " belongs to no key in " + files.verifying());
         }
+        return keys;
     }
 
     private static TokenKeys keys(TokenKeyFiles files) {

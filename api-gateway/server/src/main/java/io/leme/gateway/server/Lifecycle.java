@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.gateway.http.probe.HealthCheck;
 import io.leme.machinery.clock.WaitLimit;
 import java.time.Duration;
@@ -58,10 +59,6 @@ final class Lifecycle {
             LOG.info("Not ready any more; requests are served for another {} ms", delay.toMillis());
         }
         hooks.close();
-        try {
-            Thread.sleep(limit.left());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(() -> Thread.sleep(limit.left()));
     }
 }

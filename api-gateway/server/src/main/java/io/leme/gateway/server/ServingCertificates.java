@@ -1,15 +1,16 @@
 package io.leme.gateway.server;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.config.FrontProxySettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.SniCertificate;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.pki.CertificateSubject;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.nio.file.Path;
@@ -48,12 +49,12 @@ final class ServingCertificates {
     /// @throws PkiException if a file can't be used
     ServingCertificates(
             IdentityFiles standard, List<SniCertificate> named, List<Path> authorities) {
-        this.standard = ReloadedFile.identity(standard);
+        this.standard = standard.reloaded();
         this.named =
                 named.stream()
-                        .map(each -> new Named(ReloadedFile.identity(each.files()), each.names()))
+                        .map(each -> new Named(each.files().reloaded(), each.names()))
                         .toList();
-        this.authorities = authorities.stream().map(ReloadedFile::certificates).toList();
+        this.authorities = authorities.stream().map(PemFiles::reloadedCertificates).toList();
     }
 
     static ServingCertificates of(ServerSettings settings) {

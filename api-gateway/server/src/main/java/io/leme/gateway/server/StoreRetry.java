@@ -5,6 +5,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.netty.handler.ssl.NotSslRecordException;
 import java.security.cert.CertificateException;
@@ -22,8 +23,8 @@ import org.slf4j.LoggerFactory;
 /// after a few seconds, and when it changes. Failures that a retry can't fix are thrown at once.
 final class StoreRetry {
     private static final Logger LOG = LoggerFactory.getLogger(StoreRetry.class);
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(50);
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(2);
+    private static final ExponentialBackoff PAUSES =
+            new ExponentialBackoff(Duration.ofMillis(50), Duration.ofSeconds(2));
     private static final Duration LOG_INTERVAL = Duration.ofSeconds(3);
 
     private final String store;
@@ -45,8 +46,7 @@ final class StoreRetry {
                     }
                 };
         try (var _ = PeriodicTask.start("store-wait", LOG_INTERVAL, logReason)) {
-            Duration pause = FIRST_PAUSE;
-            while (true) {
+            for (int attempts = 1; ; attempts++) {
                 try {
                     attempt.run();
                     return;
@@ -56,9 +56,7 @@ final class StoreRetry {
                     }
                     reason.set(text(failure));
                 }
-                Thread.sleep(pause);
-                Duration longer = pause.multipliedBy(2);
-                pause = longer.compareTo(LONGEST_PAUSE) < 0 ? longer : LONGEST_PAUSE;
+                Thread.sleep(PAUSES.after(attempts));
             }
         }
     }

@@ -2,10 +2,10 @@ package io.leme.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -80,9 +80,9 @@ class AuthorityPublisherTest extends EngineFixture {
     }
 
     private Path write(String gateway, String authorities) {
-        AtomicFiles.createFolder(folder.resolve(gateway));
+        DurableFiles.createPrivate(folder.resolve(gateway));
         Path file = folder.resolve(gateway).resolve("ca.crt");
-        AtomicFiles.writePublic(file, authorities);
+        DurableFiles.writePublic(file, authorities);
         return file;
     }
 

@@ -1,5 +1,6 @@
 package io.leme.simulation.network;
 
+import io.leme.common.lifecycle.Waiting;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
@@ -47,10 +48,6 @@ final class DeferredComponent {
         component.accept(context);
         parent.onStop(context::close);
         started = true;
-        try {
-            context.start();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(() -> context.start());
     }
 }

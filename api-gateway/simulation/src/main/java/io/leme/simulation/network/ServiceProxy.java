@@ -1,11 +1,11 @@
 package io.leme.simulation.network;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.Controller;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;

@@ -23,7 +23,6 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// An object store that serves lists and watches from memory and forwards everything else to the
 /// store below.
@@ -208,11 +207,6 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
                         cached.filter(ApiObject::hasText).isPresent()
                                 ? below.guaranteedUpdate(name, cached.get(), checked)
                                 : below.guaranteedUpdate(name, checked));
-    }
-
-    @Override
-    public ApiObject delete(NamespacedName name, Consumer<ApiObject> check) {
-        return charges.write(state.find(name), () -> below.delete(name, check));
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Reads, writes and watches the objects of one resource type.
 ///
@@ -65,12 +64,6 @@ public interface ObjectStore {
             NamespacedName name, ApiObject cached, ObjectUpdate update) {
         return guaranteedUpdate(name, update);
     }
-
-    /// Deletes the object unless `check` throws.
-    ///
-    /// @return the last state, with the revision of the deletion
-    /// @throws io.leme.machinery.meta.status.ApiException NotFound, or the exception of `check`
-    ApiObject delete(NamespacedName name, Consumer<ApiObject> check);
 
     /// Deletes a value that can't be read.
     ///

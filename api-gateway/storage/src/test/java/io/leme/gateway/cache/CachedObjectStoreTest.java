@@ -66,7 +66,7 @@ class CachedObjectStoreTest extends ObjectStoreContract {
         assertThat(below.get(red.name(), recent, red).orElseThrow().resourceVersion())
                 .isGreaterThan(red.resourceVersion());
 
-        store.delete(red.name(), _ -> {});
+        deleteFrom(store, red.name());
         assertThat(below.get(red.name(), recent, red)).isEmpty();
     }
 

@@ -116,7 +116,7 @@ public abstract class ObjectStoreContract extends WritePreconditionContract {
     void aDeletedObjectIsGoneAndItsLastStateHasTheRevisionOfTheDeletion() {
         ApiObject created = create("default", "a", "red");
 
-        ApiObject last = store().delete(name("default", "a"), current -> {});
+        ApiObject last = deleteFrom(store(), name("default", "a"));
 
         assertThat(last.resourceVersion()).isGreaterThan(created.resourceVersion());
         assertThat(last.meta().label("color")).isEqualTo("red");
@@ -124,11 +124,11 @@ public abstract class ObjectStoreContract extends WritePreconditionContract {
     }
 
     @Test
-    void aDeleteThatItsCheckRefusesDoesNothing() {
+    void anUpdateThatThrowsDoesNothing() {
         create("default", "a", "red");
 
         assertThatThrownBy(() ->
-                        store().delete(
+                        store().guaranteedUpdate(
                                         name("default", "a"),
                                         current -> {
                                             throw ApiErrors.modified(TYPE.resource(), "a");
@@ -187,7 +187,7 @@ public abstract class ObjectStoreContract extends WritePreconditionContract {
             create("default", each, "red");
         }
         ObjectPage first = store().list(page(2, ""));
-        store().delete(name("default", "d"), current -> {});
+        deleteFrom(store(), name("default", "d"));
         create("default", "cc", "red");
 
         ObjectPage second = store().list(page(2, first.continueToken()));
@@ -259,7 +259,7 @@ public abstract class ObjectStoreContract extends WritePreconditionContract {
                 watchAfter(before.resourceVersion(), SelectionPredicate.EVERYTHING)) {
             create("default", "b", "red");
             paint("default", "b", "blue");
-            ApiObject last = store().delete(name("default", "b"), current -> {});
+            ApiObject last = deleteFrom(store(), name("default", "b"));
 
             assertThat(next(watch)).isEqualTo("ADDED default/b red");
             assertThat(next(watch)).isEqualTo("MODIFIED default/b blue");

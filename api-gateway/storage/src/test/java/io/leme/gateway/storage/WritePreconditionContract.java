@@ -59,7 +59,7 @@ public abstract class WritePreconditionContract {
 
         assertThatThrownBy(() -> guarded.create(NEW, object("new", "")))
                 .isInstanceOf(ApiException.class);
-        store().delete(DEFINITION, _ -> {});
+        deleteFrom(store(), DEFINITION);
         assertThatThrownBy(() ->
                         guarded.guaranteedUpdate(
                                 NEW, _ -> new ObjectUpdate.Decision.Write(object("new", ""))))
@@ -176,5 +176,13 @@ public abstract class WritePreconditionContract {
                 throw ApiErrors.forbidden(new GroupResource("", "configmaps"), name.name(), "no");
             }
         }
+    }
+
+    /// Deletes an object as the registry does, and returns its last state.
+    public static ApiObject deleteFrom(ObjectStore store, NamespacedName name) {
+        return store.guaranteedUpdate(
+                        name,
+                        current -> new ObjectUpdate.Decision.Delete(current.orElseThrow().copy()))
+                .object();
     }
 }

@@ -113,7 +113,8 @@ public final class Session implements AutoCloseable {
     @Override
     public void close() {
         loss.reportAndWait();
-        WaitDeadline.after(client.requestTimeout()).awaitQuietly(client.leases().revokeAsync(lease));
+        WaitDeadline.after(client.requestTimeout())
+                .awaitQuietly(client.leases().revokeAsync(lease));
     }
 
     private final class RenewalListener implements LeaseListener, InternalListener {

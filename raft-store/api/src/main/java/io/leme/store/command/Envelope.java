@@ -13,7 +13,11 @@ import java.util.List;
 ///   as the state has no format with stamps
 /// @param authors one for each command; all [CommandAuthor#NONE] without a time
 public record Envelope(
-        long origin, long sequence, long timeMillis, List<Command> commands, List<CommandAuthor> authors) {
+        long origin,
+        long sequence,
+        long timeMillis,
+        List<Command> commands,
+        List<CommandAuthor> authors) {
     public static final long NO_TIME = 0;
 
     /// Of a member that does not know the cluster's time yet. It leaves that of the state as it is.

@@ -1,7 +1,7 @@
 package io.leme.store.consensus;
 
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Result;
 import io.leme.store.fairness.Requester;
 import java.util.concurrent.CompletableFuture;

@@ -11,7 +11,8 @@ final class FenceTest {
     /// Other clusters, of any release, recognize a fence by this id.
     @Test
     void theIdIsFrozen() {
-        assertThat(FIRST.alarm()).isEqualTo(new MemberAlarm(0xfe9c_1234_5670_0001L, MemberAlarm.Kind.CORRUPT));
+        assertThat(FIRST.alarm())
+                .isEqualTo(new MemberAlarm(0xfe9c_1234_5670_0001L, MemberAlarm.Kind.CORRUPT));
         assertThat(FIRST.isInitial()).isFalse();
         assertThat(Fence.initial(-1).isInitial()).isTrue();
     }

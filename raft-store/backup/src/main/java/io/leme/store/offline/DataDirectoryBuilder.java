@@ -1,5 +1,6 @@
 package io.leme.store.offline;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.OriginRow;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.config.MemberDirectory;
@@ -8,7 +9,6 @@ import io.leme.store.mvcc.hash.StateHash;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.StateDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

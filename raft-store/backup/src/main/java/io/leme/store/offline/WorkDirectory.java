@@ -1,6 +1,6 @@
 package io.leme.store.offline;
 
-import io.leme.store.storage.files.DurableFiles;
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

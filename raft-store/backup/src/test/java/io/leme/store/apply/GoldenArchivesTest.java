@@ -38,7 +38,8 @@ final class GoldenArchivesTest {
                 ReadView view = state.open()) {
             long time = Instant.parse("2026-12-28T08:14:35.575Z").toEpochMilli();
             CommandAuthor alice = CommandAuthor.of("", "alice", "kubectl", "", "", "");
-            assertThat(new Stamps(view).atTime(time)).contains(new RevisionStamp(2, time, alice, 84));
+            assertThat(new Stamps(view).atTime(time))
+                    .contains(new RevisionStamp(2, time, alice, 84));
             assertThat(state.position().historyBytes()).isEqualTo(5_153);
             assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xd15a354f);
         }
@@ -49,7 +50,11 @@ final class GoldenArchivesTest {
     void anArchiveOfFormatFourHasItsCorrectedTimes() throws IOException {
         try (var state = open(4);
                 ReadView view = state.open()) {
-            assertThat(new Stamps(view).of(3).map(RevisionStamp::timeMillis).map(Instant::ofEpochMilli))
+            assertThat(
+                            new Stamps(view)
+                                    .of(3)
+                                    .map(RevisionStamp::timeMillis)
+                                    .map(Instant::ofEpochMilli))
                     .contains(Instant.parse("2026-12-30T09:09:11.260Z"));
             assertThat((int) (view.stateHash().hash() >>> Integer.SIZE)).isEqualTo(0xc024f21c);
         }

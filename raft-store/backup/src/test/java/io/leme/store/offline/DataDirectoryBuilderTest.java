@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.apply.StateRestore;
 import io.leme.store.apply.StateUnderTest;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Command;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.storage.rocksdb.RocksBackend;
@@ -39,7 +39,9 @@ class DataDirectoryBuilderTest {
                                 origin(
                                         0,
                                         alice,
-                                        new SwitchAlarm(new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE), true)),
+                                        new SwitchAlarm(
+                                                new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE),
+                                                true)),
                                 origin(0, alice, new AuthChange.AddRole("reader"))))
                 .doesNotHaveDuplicates();
     }

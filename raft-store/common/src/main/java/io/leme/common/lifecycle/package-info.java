@@ -1,4 +1,4 @@
-/// Closes what a process has opened, in reverse order.
+/// Closes what a process has opened, in reverse order, and waits for its threads.
 @NullMarked
 package io.leme.common.lifecycle;
 

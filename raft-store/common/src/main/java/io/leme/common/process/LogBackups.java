@@ -1,5 +1,6 @@
 package io.leme.common.process;
 
+import io.leme.common.lifecycle.Waiting;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -164,10 +165,7 @@ public final class LogBackups implements AutoCloseable {
     @Override
     public void close() {
         cleaner.shutdown();
-        try {
-            boolean _ = cleaner.awaitTermination(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(
+                () -> cleaner.awaitTermination(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS));
     }
 }

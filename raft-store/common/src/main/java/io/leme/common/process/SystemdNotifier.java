@@ -1,5 +1,6 @@
 package io.leme.common.process;
 
+import io.leme.common.lifecycle.Waiting;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -103,11 +104,8 @@ public final class SystemdNotifier {
             enqueue("STOPPING=1\n" + statusLine("stopping"));
             sender.shutdown();
         }
-        try {
-            var _ = sender.awaitTermination(STOP_WAIT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(
+                () -> sender.awaitTermination(STOP_WAIT_SECONDS, TimeUnit.SECONDS));
     }
 
     private synchronized void enqueue(String message) {

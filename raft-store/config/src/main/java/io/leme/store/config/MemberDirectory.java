@@ -2,17 +2,18 @@ package io.leme.store.config;
 
 import static java.util.stream.Collectors.joining;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.config.ClusterSettings.MemberAddress;
-import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.LogDirectory;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -66,7 +67,7 @@ public final class MemberDirectory implements AutoCloseable {
                 checkMark(path, settings);
             }
             return new MemberDirectory(path, channel, isNew);
-        } catch (StorageException failure) {
+        } catch (UncheckedIOException failure) {
             throw problem("cannot use " + path + ": " + failure.getCause());
         } catch (IOException failure) {
             throw problem("cannot use " + path + ": " + failure);
@@ -175,12 +176,9 @@ public final class MemberDirectory implements AutoCloseable {
                 mark.setProperty(FOUNDER + Long.toHexString(founder.id()), urls);
             }
         }
-        Path temporary = path.resolve(MARK + ".new");
-        try (var writer = Files.newBufferedWriter(temporary)) {
-            mark.store(writer, null);
-        }
-        DurableFiles.sync(temporary);
-        DurableFiles.move(temporary, path.resolve(MARK));
+        var text = new StringWriter();
+        mark.store(text, null);
+        DurableFiles.write(path.resolve(MARK), text.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     private static void checkMark(Path path, StoreSettings settings) {

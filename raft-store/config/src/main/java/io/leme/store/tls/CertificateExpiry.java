@@ -1,5 +1,7 @@
 package io.leme.store.tls;
 
+import io.leme.common.file.ReloadedFile;
+import io.leme.common.file.ReloadedFile.ValueReader;
 import io.leme.common.pem.PemFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,31 +20,33 @@ import org.slf4j.helpers.NOPLogger;
 ///
 /// Threads: any, after the files have been added.
 public final class CertificateExpiry {
-    private final Map<Path, ReloadedFiles<List<X509Certificate>>> files = new LinkedHashMap<>();
+    private final Map<Path, ReloadedFile<List<X509Certificate>>> files = new LinkedHashMap<>();
 
     public void addPair(Path certificate, Path key) {
-        add(
-                List.of(certificate, key),
-                () -> ReloadingKeyManager.completePair(certificate, key).chain());
+        add(_ -> ReloadingKeyManager.completePair(certificate, key).chain(), certificate, key);
     }
 
     public void addAuthorities(Path file) {
-        add(List.of(file), () -> PemFile.complete(file).certificates());
+        add(_ -> PemFile.complete(file).certificates(), file);
     }
 
-    private void add(List<Path> paths, ReloadedFiles.Loader<List<X509Certificate>> later) {
-        Path file = paths.getFirst();
-        ReloadedFiles.Loader<List<X509Certificate>> first =
-                () -> new PemFile(file.toString(), Files.readAllBytes(file)).certificates();
+    private void add(ValueReader<List<X509Certificate>, IOException> later, Path... paths) {
+        Path file = paths[0];
+        ValueReader<List<X509Certificate>, IOException> reader =
+                previous ->
+                        previous.isEmpty()
+                                ? new PemFile(file.toString(), Files.readAllBytes(file))
+                                        .certificates()
+                                : later.read(previous);
         try {
-            files.putIfAbsent(file, new ReloadedFiles<>(paths, first, later, NOPLogger.NOP_LOGGER));
+            files.putIfAbsent(file, ReloadedFile.of(reader, paths).loggingTo(NOPLogger.NOP_LOGGER));
         } catch (IOException _) {
             // A member does not start with such a file if it uses it.
         }
     }
 
     public void forEach(BiConsumer<Path, Instant> expiry) {
-        files.forEach((file, content) -> expiry.accept(file, earliest(content.get())));
+        files.forEach((file, content) -> expiry.accept(file, earliest(content.latest())));
     }
 
     private static Instant earliest(List<X509Certificate> certificates) {

@@ -1,21 +1,18 @@
 package io.leme.store.tls;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.pem.PemFile;
 import io.leme.common.pem.UnusablePemException;
 import io.leme.common.tls.Identity;
 import io.leme.common.tls.IdentityKeyManager;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Presents certificates that are reloaded when their files change. Each handshake checks the
 /// files. Until they hold a matching pair, the old one stays in use.
 public final class ReloadingKeyManager extends IdentityKeyManager {
-    private static final Logger LOG = LoggerFactory.getLogger(ReloadingKeyManager.class);
 
     private final Supplier<Identity> server;
 
@@ -39,11 +36,15 @@ public final class ReloadingKeyManager extends IdentityKeyManager {
 
     private static Supplier<Identity> reloaded(Path certificateFile, Path keyFile)
             throws IOException {
-        return new ReloadedFiles<>(
-                List.of(certificateFile, keyFile),
-                () -> pair(new PemFile(certificateFile), new PemFile(keyFile)),
-                () -> completePair(certificateFile, keyFile),
-                LOG);
+        ReloadedFile<Identity> pair =
+                ReloadedFile.of(
+                        previous ->
+                                previous.isEmpty()
+                                        ? pair(new PemFile(certificateFile), new PemFile(keyFile))
+                                        : completePair(certificateFile, keyFile),
+                        certificateFile,
+                        keyFile);
+        return pair::latest;
     }
 
     static Identity completePair(Path certificateFile, Path keyFile) throws IOException {

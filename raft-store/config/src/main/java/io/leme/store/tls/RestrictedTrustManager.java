@@ -1,5 +1,6 @@
 package io.leme.store.tls;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.pem.PemFile;
 import io.leme.common.pem.UnusablePemException;
 import io.leme.common.x509.ChainTrustManager;
@@ -34,13 +35,13 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
 
     private final @Nullable ChainTrustManager servers;
     private final ClientCertificateRules rules;
-    private final List<ReloadedFiles<?>> files;
+    private final List<ReloadedFile<?>> files;
 
     private RestrictedTrustManager(
             @Nullable ChainTrustManager clients,
             @Nullable ChainTrustManager servers,
             ClientCertificateRules rules,
-            List<ReloadedFiles<?>> files) {
+            List<ReloadedFile<?>> files) {
         this.clients = clients;
         this.servers = servers;
         this.rules = rules;
@@ -50,14 +51,17 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
     /// @throws IOException when the file of the authority cannot be used
     public static RestrictedTrustManager of(Path authority, ClientCertificateRules rules)
             throws IOException {
-        var verifier =
-                new ReloadedFiles<ChainVerifier>(
-                        List.of(authority),
-                        () -> new ChainVerifier(new PemFile(authority).certificates()),
-                        () -> new ChainVerifier(PemFile.complete(authority).certificates()),
-                        LOG);
-        var chains = new ChainTrustManager(verifier);
-        List<ReloadedFiles<?>> files = new ArrayList<>(revocationFiles(rules));
+        ReloadedFile<ChainVerifier> verifier =
+                ReloadedFile.of(
+                        previous ->
+                                new ChainVerifier(
+                                        (previous.isEmpty()
+                                                        ? new PemFile(authority)
+                                                        : PemFile.complete(authority))
+                                                .certificates()),
+                        authority);
+        var chains = new ChainTrustManager(verifier::latest);
+        List<ReloadedFile<?>> files = new ArrayList<>(revocationFiles(rules));
         files.add(verifier);
         return new RestrictedTrustManager(chains, chains, rules, files);
     }
@@ -89,26 +93,34 @@ public final class RestrictedTrustManager extends HandshakeTrustManager {
 
     /// Only notices usable changes. A handshake reads the list itself, as in etcd, because it has
     /// to fail while that is unusable.
-    private static List<ReloadedFiles<?>> revocationFiles(ClientCertificateRules rules)
+    private static List<ReloadedFile<?>> revocationFiles(ClientCertificateRules rules)
             throws IOException {
         if (rules.revocations().isEmpty()) {
             return List.of();
         }
         Path list = rules.revocations().get();
-        ReloadedFiles.Loader<Optional<X509CRL>> loader =
-                () -> Optional.of(PemFile.complete(list).revocations());
+        return List.of(
+                ReloadedFile.<Optional<X509CRL>, IOException>of(
+                        previous -> readRevocations(list, previous.isEmpty()), list));
+    }
+
+    private static Optional<X509CRL> readRevocations(Path list, boolean atStart)
+            throws IOException {
         try {
-            return List.of(new ReloadedFiles<>(List.of(list), loader, loader, LOG));
+            return Optional.of(PemFile.complete(list).revocations());
         } catch (IOException unusable) {
+            if (!atStart) {
+                throw unusable;
+            }
             // The member starts, as etcd does, because the list may be written later.
             LOG.warn("all certificates are refused as long as {}", unusable.getMessage());
-            return List.of(new ReloadedFiles<>(List.of(list), Optional::empty, loader, LOG));
+            return Optional.empty();
         }
     }
 
     @Override
     public long generation() {
-        return files.stream().mapToLong(ReloadedFiles::reloads).sum();
+        return files.stream().mapToLong(ReloadedFile::reloads).sum();
     }
 
     @Override

@@ -1,14 +1,12 @@
 package io.leme.store.tls;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.pem.KeyPairCheck;
 import io.leme.common.pem.PemBlock;
 import io.leme.common.pem.PemFile;
 import io.leme.common.tls.CertificateBuilder;
-import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -72,17 +70,13 @@ public record SelfSignedCertificate(Path certificate, Path privateKey) {
         }
     }
 
-    /// Replaces a file atomically and durably. Like every temporary file, it is readable by its
-    /// owner only.
     private static void write(Path file, String text) throws IOException {
         Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
         try {
             DurableFiles.createDirectories(directory);
-            Path temporary = Files.createTempFile(directory, null, null);
-            Files.writeString(temporary, text, StandardCharsets.US_ASCII);
-            DurableFiles.sync(temporary);
-            DurableFiles.move(temporary, file);
-        } catch (StorageException failure) {
+            DurableFiles.writeSecret(file, text);
+            DurableFiles.sync(directory);
+        } catch (UncheckedIOException failure) {
             throw new IOException(failure.getMessage(), failure);
         }
     }

@@ -2,6 +2,7 @@ package io.leme.store.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.pem.PemFile;
 import io.leme.testbed.cluster.TestCertificates;
 import io.leme.testbed.cluster.TestCertificates.Identity;
@@ -26,16 +27,14 @@ class ReloadedFilesTest {
     void aBrokenFileKeepsItsContentAndCausesOneWarning() throws IOException {
         Path file = Files.writeString(directory.resolve("file"), "old");
         var events = new ArrayDeque<SubstituteLoggingEvent>();
-        ReloadedFiles.Loader<String> loader = () -> Files.readString(file);
-        var content =
-                new ReloadedFiles<>(
-                        List.of(file), loader, loader, new SubstituteLogger("", events, false));
+        ReloadedFile<String> content = ReloadedFile.of(_ -> Files.readString(file), file);
+        content.loggingTo(new SubstituteLogger("", events, false));
 
         Files.delete(file);
-        assertThat(content.get()).isEqualTo("old");
+        assertThat(content.latest()).isEqualTo("old");
         assertThat(content.reloads()).isZero();
         Files.writeString(file, "newer");
-        assertThat(content.get()).isEqualTo("newer");
+        assertThat(content.latest()).isEqualTo("newer");
         assertThat(content.reloads()).isOne();
 
         assertThat(events)

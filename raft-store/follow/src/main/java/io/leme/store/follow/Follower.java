@@ -1,5 +1,6 @@
 package io.leme.store.follow;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.FollowState;
@@ -13,7 +14,6 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.service.LeaseOperations;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.PromoteRequest;

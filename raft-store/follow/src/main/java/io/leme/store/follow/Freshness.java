@@ -64,7 +64,9 @@ final class Freshness {
             return CommandAuthor.late(Long.MAX_VALUE);
         }
         Duration age = Duration.ofNanos(ticker.nanos() - currentNanos.getAsLong());
-        return age.compareTo(MAX_DELAY) > 0 ? CommandAuthor.late(age.toMillis()) : CommandAuthor.NONE;
+        return age.compareTo(MAX_DELAY) > 0
+                ? CommandAuthor.late(age.toMillis())
+                : CommandAuthor.NONE;
     }
 
     private void advance() {

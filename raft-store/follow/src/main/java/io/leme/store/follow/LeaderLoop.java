@@ -3,10 +3,10 @@ package io.leme.store.follow;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.config.AutoCompaction;
 import io.leme.store.error.StoreError;
@@ -254,7 +254,9 @@ final class LeaderLoop implements Runnable {
                     && failures.values().stream()
                             .anyMatch(FollowException.Damaged.class::isInstance)) {
                 LOG.error("{}; raising a CORRUPT alarm", problem);
-                var alarm = new MemberAlarm(replica.parts.leadership().self(), MemberAlarm.Kind.CORRUPT);
+                var alarm =
+                        new MemberAlarm(
+                                replica.parts.leadership().self(), MemberAlarm.Kind.CORRUPT);
                 replica.propose(new SwitchAlarm(alarm, true));
             }
             replica.update(now ->

@@ -1,8 +1,8 @@
 package io.leme.store.follow;
 
 import io.grpc.StatusRuntimeException;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;

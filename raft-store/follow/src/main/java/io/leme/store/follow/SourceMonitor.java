@@ -1,9 +1,9 @@
 package io.leme.store.follow;
 
 import io.grpc.StatusRuntimeException;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SourceNotes;
 import io.leme.store.command.SourceNotes.Rival;
 import io.leme.store.error.StoreError;
@@ -200,7 +200,8 @@ final class SourceMonitor implements Runnable {
     ///   gone.
     private void checkFences(SourceMember source, boolean continues) {
         SourceNotes before = replica.notes();
-        List<MemberAlarm> alarms = source.status().getErrorsCount() > 0 ? source.alarms() : List.of();
+        List<MemberAlarm> alarms =
+                source.status().getErrorsCount() > 0 ? source.alarms() : List.of();
         FollowState state = replica.state();
 
         if (state.isFollower()

@@ -1,8 +1,8 @@
 package io.leme.store.follow;
 
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SourceNotes;
 import java.time.Duration;
 import java.util.List;

@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
-import io.leme.store.storage.files.DurableFiles;
+import io.leme.common.file.DurableFiles;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.leme.store.ratis;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.log.AppliedMarker;
-import io.leme.store.ratis.log.Directories;
 import io.leme.store.ratis.log.MetadataFile;
 import io.leme.store.ratis.log.PurgedFiles;
 import io.leme.store.ratis.log.TruncationMarker;
@@ -118,7 +118,7 @@ final class DirectorySync implements LogTasks.Steps {
 
     private void sync(String purpose, Path directory) {
         if (fsync) {
-            run(purpose, () -> Directories.sync(directory));
+            run(purpose, () -> DurableFiles.force(directory));
         }
     }
 

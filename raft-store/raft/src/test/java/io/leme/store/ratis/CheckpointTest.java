@@ -4,6 +4,7 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.EntryLog.Outcome;
 import io.leme.store.consensus.Lineage;
@@ -13,7 +14,6 @@ import io.leme.store.ratis.checkpoint.RepairSource;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Member;
 import io.leme.store.ratis.config.RatisSettings.Retention;
-import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -69,7 +69,7 @@ class CheckpointTest {
 
     @Test
     void anEmptyMemberCatchesUpAndRestartsFromWhatItGot() throws IOException {
-        Directories.delete(directory.resolve("member" + away));
+        DurableFiles.remove(directory.resolve("member" + away));
         cluster.start(away);
         eventually("it catches up", this::equalsTheLeader);
 
@@ -154,7 +154,7 @@ class CheckpointTest {
         cluster.reconnect(away);
         eventually("it has the copy", this::equalsTheLeader);
         cluster.stop(away);
-        Directories.delete(log);
+        DurableFiles.remove(log);
         Files.move(oldLog, log);
 
         cluster.start(away);

@@ -2,6 +2,7 @@ package io.leme.store.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.LoadAdjustedClock;
 import io.leme.fixtures.Promised;
@@ -18,7 +19,6 @@ import io.leme.store.ratis.config.RatisSettings.Retention;
 import io.leme.store.ratis.config.RatisSettings.Timing;
 import io.leme.store.ratis.fixture.LinesState;
 import io.leme.store.ratis.fixture.Relay;
-import io.leme.store.ratis.log.Directories;
 import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -204,7 +204,7 @@ public final class Cluster implements AutoCloseable {
 
     /// Deletes the log and the state of a member that is stopped.
     void wipe(int member) throws IOException {
-        Directories.delete(directory(member).getParent());
+        DurableFiles.remove(directory(member).getParent());
     }
 
     /// A member without data is told that it is new.

@@ -9,6 +9,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.common.net.ConnectionFailure;
 import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.SocketUrl;
@@ -230,11 +231,7 @@ public final class MemberConnection implements AutoCloseable {
 
     /// The loop outlives the channel, because cancelled calls release their buffers on it.
     private void endLoop() {
-        try {
-            var _ = channel.awaitTermination(5, TimeUnit.SECONDS);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(() -> channel.awaitTermination(5, TimeUnit.SECONDS));
         var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }
 

@@ -1,8 +1,8 @@
 package io.leme.store.service;
 
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
@@ -29,7 +29,8 @@ public record LargeDeletionProposer(
         implements AuthoredProposer {
 
     @Override
-    public CompletableFuture<Result> propose(Command command, CommandAuthor author, Requester requester) {
+    public CompletableFuture<Result> propose(
+            Command command, CommandAuthor author, Requester requester) {
         if (!mayBeLarge(command) || isAllowed() || mayReturnMuch(command)) {
             return proposer.propose(command, author, requester);
         }

@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.FollowRow;
 import io.leme.store.apply.TimelineRow;
@@ -18,7 +19,6 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StateFormat;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarReader;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.space.DiskMargins;

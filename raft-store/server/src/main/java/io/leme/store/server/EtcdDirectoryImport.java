@@ -13,6 +13,7 @@ import io.leme.store.storage.StorageException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,7 @@ final class EtcdDirectoryImport {
     public static void run(StoreSettings settings) {
         try {
             new EtcdDirectoryImport(settings).run();
-        } catch (IOException | StorageException failure) {
+        } catch (IOException | StorageException | UncheckedIOException failure) {
             throw new InvalidSettingsException(
                     "--data-dir: cannot import the data of etcd in %s: %s"
                             .formatted(settings.member().dataDirectory(), failure));

@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.apply.MemberRecord;
@@ -16,11 +17,11 @@ import io.leme.store.service.cluster.KnownCluster;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +61,10 @@ final class ForcedNewCluster {
     public static void run(StoreSettings settings) {
         try {
             new ForcedNewCluster(settings).run();
-        } catch (IOException | StorageException | UnknownFormatException failure) {
+        } catch (IOException
+                | StorageException
+                | UncheckedIOException
+                | UnknownFormatException failure) {
             throw new InvalidSettingsException(
                     "--force-new-cluster: cannot change %s: %s"
                             .formatted(settings.member().dataDirectory(), failure));

@@ -5,10 +5,10 @@ import io.leme.store.base.Ticker;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.service.maintenance.DiskMonitor;
 import io.leme.store.service.maintenance.SpaceQuota;
-import io.leme.store.storage.StorageException;
 import io.leme.store.storage.files.LogDirectory;
 import io.leme.store.storage.space.Volume;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +34,7 @@ public record MemberDisks(Path log, List<Volume> volumes) {
         Path log;
         try {
             log = LogDirectory.prepare(root, walDirectory);
-        } catch (StorageException e) {
+        } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage() + ": " + e.getCause(), e);
         }
         if (device(log).equals(device(root))) {

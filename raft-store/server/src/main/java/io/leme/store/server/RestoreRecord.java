@@ -1,6 +1,6 @@
 package io.leme.store.server;
 
-import io.leme.store.storage.files.DurableFiles;
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.leme.store.lives;
 
-import io.leme.store.ratis.log.Directories;
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -37,7 +37,11 @@ final class CrashImage {
     private static Optional<Map<Path, ByteBuffer>> read(Path directory) {
         Map<Path, ByteBuffer> files = new HashMap<>();
         try {
-            for (Path file : Directories.files(directory)) {
+            for (Path file :
+                    DurableFiles.tree(directory).stream()
+                            .filter(Files::isRegularFile)
+                            .sorted()
+                            .toList()) {
                 files.put(directory.relativize(file), ByteBuffer.wrap(Files.readAllBytes(file)));
             }
             return Optional.of(files);

@@ -3,6 +3,7 @@ package io.leme.store.lives;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Envelope;
@@ -18,7 +19,6 @@ import io.leme.store.mvcc.ReadView;
 import io.leme.store.ratis.Cluster;
 import io.leme.store.ratis.RatisNode;
 import io.leme.store.ratis.config.RatisSettings.Retention;
-import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -404,7 +404,7 @@ final class Life implements AutoCloseable {
     /// A thread that sends a checkpoint can outlast its member.
     private boolean deleteFiles() {
         try {
-            Directories.delete(root);
+            DurableFiles.remove(root);
             return true;
         } catch (IOException | UncheckedIOException stillWritten) {
             return false;

@@ -32,7 +32,8 @@ class BackupImportTest {
                 (StoreSettings.Request.Start)
                         StoreSettings.parse(List.of("--data-dir=" + data), Map.of());
 
-        BackupImport.run(start.settings(), snapshotWith(new MemberAlarm(1, MemberAlarm.Kind.CORRUPT)));
+        BackupImport.run(
+                start.settings(), snapshotWith(new MemberAlarm(1, MemberAlarm.Kind.CORRUPT)));
 
         try (Backend state =
                 RocksBackend.open(new StateDirectory(data.resolve("state")).current())) {

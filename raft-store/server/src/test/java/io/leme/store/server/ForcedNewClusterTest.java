@@ -3,9 +3,9 @@ package io.leme.store.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.ratis.config.PeerIds;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.wire.rpc.Member;
 import io.leme.wire.rpc.MemberAddRequest;
 import io.leme.wire.rpc.RangeResponse;

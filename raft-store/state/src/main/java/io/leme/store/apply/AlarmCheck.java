@@ -1,6 +1,5 @@
 package io.leme.store.apply;
 
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -10,6 +9,7 @@ import io.leme.store.command.ExpireLease;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange;
 import io.leme.store.command.PublishMember;

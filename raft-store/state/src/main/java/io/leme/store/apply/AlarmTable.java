@@ -36,7 +36,9 @@ public final class AlarmTable {
                 PREFIX,
                 (key, _) -> {
                     MemberAlarm.Kind kind =
-                            key.octet() == NO_SPACE ? MemberAlarm.Kind.NO_SPACE : MemberAlarm.Kind.CORRUPT;
+                            key.octet() == NO_SPACE
+                                    ? MemberAlarm.Kind.NO_SPACE
+                                    : MemberAlarm.Kind.CORRUPT;
                     alarms.add(new MemberAlarm(key.fixed64(), kind));
                 });
         return List.copyOf(alarms);

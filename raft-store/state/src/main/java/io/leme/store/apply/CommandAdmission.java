@@ -2,11 +2,11 @@ package io.leme.store.apply;
 
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.error.StoreError;
 import io.leme.store.storage.IndexedBatch;

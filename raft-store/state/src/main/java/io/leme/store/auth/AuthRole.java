@@ -19,7 +19,8 @@ public record AuthRole(String name, List<RolePermission> permissions) {
     /// The permissions as etcd lists them: the role root has all of them.
     public List<RolePermission> listedPermissions() {
         return name.equals(AuthState.ROOT)
-                ? List.of(new RolePermission(RolePermission.Kind.READ_WRITE, KeyInterval.EVERYTHING))
+                ? List.of(
+                        new RolePermission(RolePermission.Kind.READ_WRITE, KeyInterval.EVERYTHING))
                 : permissions;
     }
 

@@ -6,7 +6,6 @@ import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Table;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Predicate;
 
 /// Changes leases and attached keys while an entry is applied. A key is attached to at most one
 /// lease: when its lease changes or the key is deleted, the caller must detach it first.
@@ -25,11 +24,6 @@ public final class LeaseTable {
 
     public List<Bytes> keys(long id) {
         return reader.keys(id);
-    }
-
-    /// As [LeaseReader#forEachKey]. The visitor must not attach or detach keys.
-    public void forEachKey(long id, Bytes from, Predicate<Bytes> visitor) {
-        reader.forEachKey(id, from, visitor);
     }
 
     public void grant(Lease lease) {

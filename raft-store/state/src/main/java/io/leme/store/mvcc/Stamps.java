@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the [RevisionStamp]s of the revisions that a view keeps: from its compact revision to its current
-/// one. A search reads about as many rows as the number of these revisions has bits.
+/// Finds the [RevisionStamp]s of the revisions that a view keeps: from its compact revision to its
+/// current one. A search reads about as many rows as the number of these revisions has bits.
 ///
 /// Revisions from before format 3 have no stamp, and neither have the numbers that a restore has
 /// skipped. Valid while the view is open.
@@ -74,8 +74,8 @@ public final class Stamps {
         return stampOf(firstFrom(before == null ? lowest : before.number + 1));
     }
 
-    /// The last revision whose [RevisionStamp#historyBytes] are at most `historyBytes`. Empty if [#oldest]
-    /// has more.
+    /// The last revision whose [RevisionStamp#historyBytes] are at most `historyBytes`. Empty if
+    /// [#oldest] has more.
     public Optional<RevisionStamp> atHistoryBytes(long historyBytes) {
         return stampOf(last(stamp -> stamp.historyBytes() <= historyBytes));
     }

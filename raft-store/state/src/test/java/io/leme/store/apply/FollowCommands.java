@@ -3,8 +3,8 @@ package io.leme.store.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;

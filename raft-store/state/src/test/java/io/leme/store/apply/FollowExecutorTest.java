@@ -10,7 +10,6 @@ import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -27,11 +26,12 @@ import io.leme.store.command.FollowState;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Login;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MetaChange;
-import io.leme.store.command.RolePermission;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.error.StoreError;
@@ -285,7 +285,8 @@ final class FollowExecutorTest {
     /// Logs hold these bytes.
     @Test
     void theEncodingOfUsersIsFrozen() {
-        var read = new RolePermission(RolePermission.Kind.READ, KeyInterval.ofPrefix(Bytes.utf8("a")));
+        var read =
+                new RolePermission(RolePermission.Kind.READ, KeyInterval.ofPrefix(Bytes.utf8("a")));
         AuthState users =
                 AuthState.FRESH
                         .after(new AuthChange.AddUser("u", "h"))

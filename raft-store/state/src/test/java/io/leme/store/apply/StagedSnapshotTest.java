@@ -4,11 +4,11 @@ import static io.leme.store.apply.FollowCommands.created;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowChange.Stage;
 import io.leme.store.command.FollowChange.Unstage;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MetaChange;
 import io.leme.store.command.Result;
 import io.leme.store.command.SourceNotes;

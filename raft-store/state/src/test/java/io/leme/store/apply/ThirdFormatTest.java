@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;

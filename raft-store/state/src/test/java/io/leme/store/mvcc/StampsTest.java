@@ -89,7 +89,8 @@ final class StampsTest {
             Put put = put("key", "v".repeat(i));
             state.applyAt(time, author, put, put);
             stamps.add(
-                    new RevisionStamp(before.revision() + 1, time, author, before.historyBytes() + bytes));
+                    new RevisionStamp(
+                            before.revision() + 1, time, author, before.historyBytes() + bytes));
             stamps.add(
                     new RevisionStamp(
                             before.revision() + 2,
@@ -109,9 +110,11 @@ final class StampsTest {
                                     .flatMap(Optional::stream))
                     .containsExactlyElementsOf(kept);
             assertThat(stamps.oldest()).isEqualTo(kept.stream().findFirst());
-            assertThat(stamps.newest()).isEqualTo(last(kept, RevisionStamp::revision, Long.MAX_VALUE));
+            assertThat(stamps.newest())
+                    .isEqualTo(last(kept, RevisionStamp::revision, Long.MAX_VALUE));
             for (long time = 0; time < 140; time++) {
-                assertThat(stamps.atTime(time)).isEqualTo(last(kept, RevisionStamp::timeMillis, time));
+                assertThat(stamps.atTime(time))
+                        .isEqualTo(last(kept, RevisionStamp::timeMillis, time));
             }
             for (RevisionStamp stamp : kept) {
                 long less = stamp.historyBytes() - 1;
@@ -122,7 +125,8 @@ final class StampsTest {
         }
     }
 
-    private static Optional<RevisionStamp> last(List<RevisionStamp> stamps, ToLongFunction<RevisionStamp> field, long max) {
+    private static Optional<RevisionStamp> last(
+            List<RevisionStamp> stamps, ToLongFunction<RevisionStamp> field, long max) {
         return stamps.reversed().stream()
                 .filter(stamp -> field.applyAsLong(stamp) <= max)
                 .findFirst();

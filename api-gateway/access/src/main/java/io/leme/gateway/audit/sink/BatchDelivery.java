@@ -1,5 +1,6 @@
 package io.leme.gateway.audit.sink;
 
+import io.leme.common.lifecycle.Waiting;
 import io.leme.gateway.telemetry.AuditMetrics;
 import java.time.Duration;
 import java.util.List;
@@ -86,11 +87,7 @@ final class BatchDelivery implements Delivery {
     public void close() {
         buffer.close();
         sink.stopRetrying();
-        try {
-            boolean _ = dispatcher.join(flushLimit);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(() -> dispatcher.join(flushLimit));
         int left = buffer.discard();
         dispatcher.interrupt();
         if (left > 0) {

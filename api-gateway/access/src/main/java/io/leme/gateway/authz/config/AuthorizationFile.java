@@ -1,5 +1,6 @@
 package io.leme.gateway.authz.config;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
 import io.leme.gateway.authn.AccessExpression;
 import io.leme.gateway.authz.Action;
@@ -11,7 +12,6 @@ import io.leme.gateway.cel.AccessExpressions;
 import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ConfigField;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.webhook.ReviewCache;
@@ -72,7 +72,7 @@ public final class AuthorizationFile implements Authorizer {
         this.language = AccessExpressions.ofAccessReview(nanoTime);
         this.watching = watching;
         this.nanoTime = nanoTime;
-        this.current = new ReloadedFile<>(before -> read(ConfigField.read(file), before), file);
+        this.current = ReloadedFile.of(before -> read(ConfigField.read(file), before), file);
     }
 
     /// The modes in their order. Only webhooks are added and removed later.

@@ -121,22 +121,10 @@ public final class NodeAuthorizer implements Authorizer, AutoCloseable {
     /// The graph, with all edges that lead to a node.
     private NodeGraph graphOf(String node) {
         followDeferred();
-        awaitSynced();
+        // An incomplete graph allows less, never more, so the decision is made in any case.
+        boolean _ = ResourceInformer.awaitAll(informers, FIRST_READ);
         updaters.forEach(each -> each.complete(node));
         return graph;
-    }
-
-    /// An incomplete graph allows less, never more, so the decision is made in any case.
-    private void awaitSynced() {
-        try {
-            for (ResourceInformer each : informers) {
-                if (!each.awaitSynced(FIRST_READ)) {
-                    return;
-                }
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     @Override

@@ -110,20 +110,6 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         return grants;
     }
 
-    private boolean awaitSynced() {
-        try {
-            for (ResourceInformer each : informers) {
-                if (!each.awaitSynced(FIRST_READ)) {
-                    return false;
-                }
-            }
-            return !informers.isEmpty();
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
-    }
-
     private static String notFound(NamespacedName role) {
         return "%s.rbac.authorization.k8s.io \"%s\" not found"
                 .formatted(role.namespace().isEmpty() ? "clusterrole" : "role", role.name());
@@ -141,5 +127,9 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         public void remove(NamespacedName name) {
             rules.remove(name);
         }
+    }
+
+    private boolean awaitSynced() {
+        return !informers.isEmpty() && ResourceInformer.awaitAll(informers, FIRST_READ);
     }
 }

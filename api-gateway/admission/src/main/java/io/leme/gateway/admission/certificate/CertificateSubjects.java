@@ -3,6 +3,8 @@ package io.leme.gateway.admission.certificate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
+import io.leme.machinery.pki.CertificateRequest;
+import io.leme.machinery.pki.PkiException;
 
 /// Refuses requests for client certificates of the group `system:masters`, to which everything is
 /// allowed. This is the plugin `CertificateSubjectRestriction` of kube-apiserver.
@@ -20,12 +22,15 @@ public final class CertificateSubjects implements AdmissionPlugin {
             return;
         }
         try {
-            if (RequestedSubject.of(object).organizations().contains(MASTERS)) {
+            if (CertificateRequest.parse(object.at("/spec/request").asText(""))
+                    .subject()
+                    .organizations()
+                    .contains(MASTERS)) {
                 throw request.forbidden(
                         "use of %s signer with %s group is not allowed"
                                 .formatted(CLIENT_SIGNER, MASTERS));
             }
-        } catch (RequestedSubject.UnreadableRequestException unreadable) {
+        } catch (PkiException unreadable) {
             throw request.forbidden("failed to parse CSR: " + unreadable.getMessage());
         }
     }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.webhook.RuleObjectCheck;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ConfigFileException;
-import io.leme.gateway.configfile.ReloadedFile;
+import io.leme.gateway.configfile.ConfigSource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.ApiException;
@@ -103,7 +103,7 @@ public final class StaticManifests {
         try (Stream<Path> files = Files.list(directory)) {
             files.filter(file ->
                             MANIFEST.matcher(file.toString()).matches() && !Files.isDirectory(file))
-                    .forEach(file -> read.put(file, ReloadedFile.read(file)));
+                    .forEach(file -> read.put(file, ConfigSource.read(file)));
         } catch (IOException | UncheckedIOException e) {
             throw new ConfigFileException(directory, e);
         }

@@ -7,9 +7,10 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.AdmissionRequest.Operation;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.PermissionCheck;
-import io.leme.gateway.admission.certificate.RequestedSubject;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.GoText;
+import io.leme.machinery.pki.CertificateRequest;
+import io.leme.machinery.pki.PkiException;
 import java.util.List;
 import java.util.Set;
 
@@ -163,10 +164,13 @@ public final class NodeRestriction implements AdmissionPlugin {
         }
         String user = "system:node:" + request.node();
         try {
-            if (!RequestedSubject.of(object).commonName().equals(user)) {
+            if (!CertificateRequest.parse(object.at("/spec/request").asText(""))
+                    .subject()
+                    .commonName()
+                    .equals(user)) {
                 throw request.refusal("can only create a node CSR with CN=" + user);
             }
-        } catch (RequestedSubject.UnreadableRequestException unreadable) {
+        } catch (PkiException unreadable) {
             throw request.refusal("unable to parse csr: " + unreadable.getMessage());
         }
     }

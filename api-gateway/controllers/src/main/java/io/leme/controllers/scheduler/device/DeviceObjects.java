@@ -1,9 +1,9 @@
 package io.leme.controllers.scheduler.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
+import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.controllers.scheduler.filter.Obstacle;
 import io.leme.machinery.apiclient.ApiClient;

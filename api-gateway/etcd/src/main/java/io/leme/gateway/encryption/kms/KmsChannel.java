@@ -7,7 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
-import io.leme.gateway.outbound.RawProtobuf;
+import io.leme.common.protobuf.RawProtobuf;
 import io.leme.gateway.telemetry.EncryptionMetrics;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;

@@ -1,7 +1,7 @@
 package io.leme.gateway.encryption.kms;
 
 import com.google.protobuf.ByteString;
-import io.leme.gateway.outbound.RawProtobuf;
+import io.leme.common.protobuf.RawProtobuf;
 import java.io.IOException;
 import java.util.UUID;
 

@@ -10,8 +10,6 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,16 +90,11 @@ final class VisiblePrefixes {
     }
 
     private boolean existedAt(String namespace, Instant time) {
-        try {
-            return catalog.find(NAMESPACES)
-                    .map(all -> all.get(new NamespacedName("", namespace), "0"))
-                    .flatMap(found -> ObjectMeta.of(found.tree()).creationTimestamp())
-                    .filter(created -> !created.isAfter(time))
-                    .isPresent();
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return false;
-        }
+        return catalog.find(NAMESPACES)
+                .flatMap(all -> all.find(new NamespacedName("", namespace), "0"))
+                .flatMap(found -> ObjectMeta.of(found.tree()).creationTimestamp())
+                .filter(created -> !created.isAfter(time))
+                .isPresent();
     }
 
     private boolean isVisible(String prefix) {

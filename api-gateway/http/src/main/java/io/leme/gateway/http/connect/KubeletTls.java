@@ -1,8 +1,8 @@
 package io.leme.gateway.http.connect;
 
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.config.KubeletSettings;
-import io.leme.gateway.configfile.ReloadedFile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
@@ -61,10 +61,9 @@ final class KubeletTls implements Backends.Tls {
         return context(new Keys(Optional.empty(), Optional.empty()));
     }
 
-    /// The previous pair stays while only one of its files has been replaced.
     private Identity latest(IdentityFiles files) {
         if (identity == null) {
-            identity = ReloadedFile.identity(files);
+            identity = files.reloaded();
         }
         return identity.latest();
     }

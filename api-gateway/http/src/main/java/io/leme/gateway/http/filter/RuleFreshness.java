@@ -24,7 +24,8 @@ public final class RuleFreshness implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(RuleFreshness.class);
 
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofMillis(100));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofMillis(100));
     private static final int MAX_WAITING = 1024;
 
     private final Confirmation confirmation;

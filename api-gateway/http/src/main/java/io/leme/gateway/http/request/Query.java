@@ -4,7 +4,6 @@ import io.leme.machinery.meta.format.RequestUri;
 import io.leme.machinery.meta.option.QueryParameters;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,12 +55,5 @@ public final class Query implements QueryParameters {
 
     private static String escaped(String text) {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
-    }
-
-    /// Returns a copy with one parameter set.
-    public Query with(String name, String value) {
-        Map<String, List<String>> more = new LinkedHashMap<>(values);
-        more.put(name, List.of(value));
-        return new Query(more, received);
     }
 }

@@ -84,7 +84,7 @@ class RequestInfoParserTest {
         "'metadata.name=foo,,nonsense', ''"
     })
     void aSelectorCanNameTheOneObject(String selector, String name) {
-        var query = Query.EMPTY.with("fieldSelector", selector);
+        var query = Query.parse("fieldSelector=" + selector);
         var info = (RequestInfo.OfResource) RequestInfoParser.parse("GET", "/api/v1/pods", query);
 
         assertThat(info.name()).isEqualTo(name);
@@ -94,7 +94,7 @@ class RequestInfoParserTest {
     @ParameterizedTest
     @CsvSource({"DELETE, /api/v1/pods", "GET, /api/v1/watch/pods"})
     void onlyListsAndWatchesByQueryAreOfTheObjectThatASelectorNames(String method, String path) {
-        var query = Query.EMPTY.with("fieldSelector", "metadata.name=foo");
+        var query = Query.parse("fieldSelector=metadata.name=foo");
         var info = (RequestInfo.OfResource) RequestInfoParser.parse(method, path, query);
 
         assertThat(info.name()).isEmpty();

@@ -6,6 +6,7 @@ import io.leme.client.config.Endpoint;
 import io.leme.client.config.EndpointPolicy;
 import io.leme.client.config.TlsMaterial;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.EtcdctlFlags;
 import io.leme.common.cli.UsageException;
 import io.leme.gateway.history.store.MetricsReader;
 import io.leme.launcher.flag.UpDataDirectory;
@@ -22,12 +23,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// etcdctl's flags that select the store and the user. Each overrides its variable `ETCDCTL_NAME`.
+/// Opens clients of the store that [EtcdctlFlags] select.
 ///
 /// @param up a data directory that takes the place of the flags and variables
 public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
-    /// Where `leme store` listens by default, and etcdctl looks.
-    private static final String DEFAULT_ENDPOINT = "127.0.0.1:2379";
 
     /// As etcdctl's `--command-timeout`.
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
@@ -84,7 +83,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     /// Whether the command line or the environment names a store.
     public boolean namesStore(Terminal terminal) {
-        return value("--endpoints", terminal).isPresent();
+        return flags(terminal).value("--endpoints").isPresent();
     }
 
     /// The data directory of `leme up` whose store the variables name, as `leme env` sets them.
@@ -96,7 +95,8 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
                         !isGiven() && certificate.get().equals(data.keys().resolve("admin.crt")))
                 .flatMap(UpAddresses::of)
                 .filter(saved ->
-                        value("--endpoints", terminal)
+                        flags(terminal)
+                                .value("--endpoints")
                                 .filter(urls -> (saved.store() + ",").startsWith(urls + ","))
                                 .isPresent())
                 .map(UpAddresses::data);
@@ -113,7 +113,11 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     public List<String> urls(Terminal terminal) {
         List<String> urls =
-                List.of(value("--endpoints", terminal).orElse(DEFAULT_ENDPOINT).split(",", -1));
+                List.of(
+                        flags(terminal)
+                                .value("--endpoints")
+                                .orElse(EtcdctlFlags.DEFAULT_ENDPOINT)
+                                .split(",", -1));
         try {
             return urls.stream().map(each -> Endpoint.parse(each).toString()).toList();
         } catch (IllegalArgumentException invalid) {
@@ -142,7 +146,10 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
         if (line.declares("--namespace")) {
             line.optional("--namespace").map(GatewayKeys::inNamespace).ifPresent(builder::observer);
         }
-        value("--user", terminal).ifPresent(name -> logIn(builder, name, terminal));
+        flags(terminal)
+                .account(() ->
+                        terminal.keyboard().map(_ -> System.console()).flatMap(EtcdctlFlags::askOn))
+                .ifPresent(account -> builder.user(account.user(), account.password()));
         return urls -> {
             try {
                 synchronized (builder) {
@@ -161,44 +168,21 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
                 .or(() -> trusted.map(TlsMaterial::trusting));
     }
 
-    private Optional<IdentityFiles> identity(Terminal terminal) {
-        Optional<Path> chain = file("--cert", terminal);
-        Optional<Path> secret = file("--key", terminal);
-        if (chain.isPresent() != secret.isPresent()) {
-            throw new UsageException("--cert and --key need each other");
-        }
-        return chain.map(certificate -> new IdentityFiles(certificate, secret.orElseThrow()));
-    }
-
     private Optional<Path> file(String flag, Terminal terminal) {
-        return value(flag, terminal).map(terminal.directory()::resolve);
+        return flags(terminal).value(flag).map(terminal.directory()::resolve);
     }
 
-    /// With `--password`, a colon belongs to the name, as in etcdctl.
-    private void logIn(LemeClientBuilder builder, String name, Terminal terminal) {
-        Optional<String> given = value("--password", terminal);
-        int colon = name.indexOf(':');
-        if (given.isEmpty() && colon >= 0) {
-            builder.user(name.substring(0, colon), name.substring(colon + 1));
-        } else {
-            builder.user(name, given.orElseGet(() -> ask(terminal)));
-        }
+    private Optional<IdentityFiles> identity(Terminal terminal) {
+        Path from = terminal.directory();
+        return flags(terminal)
+                .identity(
+                        (chain, key) -> new IdentityFiles(from.resolve(chain), from.resolve(key)));
     }
 
-    private static String ask(Terminal terminal) {
-        return terminal.keyboard()
-                .map(_ -> System.console())
-                .map(console -> console.readPassword("Password: "))
-                .map(String::new)
-                .orElseThrow(() ->
-                        new UsageException(
-                                "--user has no password; give it with --password or"
-                                        + " ETCDCTL_PASSWORD"));
-    }
-
-    private Optional<String> value(String flag, Terminal terminal) {
+    private EtcdctlFlags flags(Terminal terminal) {
         return up.isPresent()
-                ? Optional.ofNullable(up.get().storeFlags().get(flag))
-                : line.orVariable(flag, "ETCDCTL_", terminal.environment());
+                ? new EtcdctlFlags(
+                        line, flag -> Optional.ofNullable(up.get().storeFlags().get(flag)))
+                : EtcdctlFlags.of(line, terminal.environment());
     }
 }

@@ -30,11 +30,6 @@ public record ApiDeleteOptions(
     public static final ApiDeleteOptions DEFAULT =
             new ApiDeleteOptions(false, Preconditions.NONE, Optional.empty(), Optional.empty());
 
-    /// Dependents are deleted after the object, whatever the default of its kind.
-    public static final ApiDeleteOptions BACKGROUND =
-            new ApiDeleteOptions(
-                    false, "", "", Optional.empty(), Optional.of(PropagationPolicy.BACKGROUND));
-
     /// The options of an ordinary deletion.
     public ApiDeleteOptions(
             boolean dryRun,

@@ -12,6 +12,7 @@ import io.leme.gateway.registry.LabelSelectorText;
 import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.TextList;
+import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.view.Condition;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +79,7 @@ public final class CellFunctions {
             case "list" -> String.join(",", TextList.of(value));
             case "names" -> String.join(",", texts(value, "name"));
             case "images" -> String.join(",", texts(value, "image"));
-            case "labels" -> LabelSelectorText.ofMap(value);
+            case "labels" -> LabelSelector.ofLabels(value).toString();
             case "selector" -> LabelSelectorText.of(value);
             case "reference" -> value.path("kind").asText("") + "/" + value.path("name").asText("");
             default -> value.asText("");

@@ -17,7 +17,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// A store whose objects are converted between the served and the storage version on each read and
 /// write. [CustomObjectStore] adds selectors and watches.
@@ -76,12 +75,6 @@ class ConvertingStore implements ObjectStore {
         return outcome.effect() == UpdateOutcome.Effect.DELETED
                 ? outcome
                 : new UpdateOutcome(outcome.effect(), conversion.toServed(outcome.object()));
-    }
-
-    @Override
-    public ApiObject delete(NamespacedName name, Consumer<ApiObject> check) {
-        return conversion.toServed(
-                delegate.delete(name, object -> check.accept(conversion.toServed(object))));
     }
 
     @Override

@@ -40,7 +40,8 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
     /// The finalizer of definitions.
     public static final String NAME = "customresourcecleanup.apiextensions.k8s.io";
 
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(5));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
     /// Definitions of these names have the keys of built-in resources, which must not be deleted.
     private static final Set<String> OVERLAPPING =
@@ -137,12 +138,10 @@ public final class CustomResourceDefinitionFinalizer implements AutoCloseable {
 
     /// Whether the definition is still there, and not replaced by another one of the same name.
     private boolean isPresent(ApiObject definition) {
-        try {
-            return isSame(definition, definitions.get(definition.name(), "").meta());
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return false;
-        }
+        return definitions
+                .find(definition.name(), "")
+                .filter(found -> isSame(definition, found.meta()))
+                .isPresent();
     }
 
     private static boolean isSame(ApiObject definition, ObjectMeta current) {

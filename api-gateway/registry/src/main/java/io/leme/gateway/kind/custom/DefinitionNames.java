@@ -3,6 +3,7 @@ package io.leme.gateway.kind.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
@@ -143,7 +144,7 @@ public final class DefinitionNames {
         outline.putObject("spec")
                 .put("group", tree.at("/spec/group").asText(""))
                 .set("names", tree.at("/spec/names"));
-        copy(tree, outline, "status");
+        SubresourceWrites.copy(tree, outline, "status");
         return outline;
     }
 
@@ -201,12 +202,12 @@ public final class DefinitionNames {
                             .map(Name::text)
                             .toList();
             if (taken.isEmpty()) {
-                copy(wanted, accepted, field);
+                SubresourceWrites.copy(wanted, accepted, field);
             } else {
                 naming = CustomResourceDefinitionCondition.conflict(field, taken);
             }
         }
-        copy(wanted, accepted, "categories");
+        SubresourceWrites.copy(wanted, accepted, "categories");
         definition.withObjectProperty("status").set("acceptedNames", accepted);
         naming.setIn(definition, now);
         if (naming.status()) {
@@ -224,13 +225,5 @@ public final class DefinitionNames {
                 .map(each -> new Name(group, ofKind, each.asText("")))
                 .filter(name -> !name.text().isEmpty())
                 .toList();
-    }
-
-    private static void copy(JsonNode from, ObjectNode to, String field) {
-        if (from.has(field)) {
-            to.set(field, from.get(field).deepCopy());
-        } else {
-            to.remove(field);
-        }
     }
 }

@@ -10,7 +10,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import java.util.List;
@@ -111,11 +110,6 @@ public record UnservedKinds(ResourceCatalog catalog) {
     }
 
     private Optional<ApiObject> find(GroupVersionResource type, String name, String version) {
-        try {
-            return catalog.find(type).map(each -> each.get(new NamespacedName("", name), version));
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return Optional.empty();
-        }
+        return catalog.find(type).flatMap(each -> each.find(new NamespacedName("", name), version));
     }
 }

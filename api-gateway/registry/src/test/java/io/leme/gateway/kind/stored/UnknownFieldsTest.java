@@ -80,7 +80,9 @@ class UnknownFieldsTest {
                                         PatchType.MERGE_PATCH,
                                         "{'status':{'message':'m'}}"),
                         () -> applyLabel(),
-                        () -> ((DeleteOutcome.LastState) GatewayWrites.delete(pods, NAME)).object());
+                        () ->
+                                ((DeleteOutcome.LastState) GatewayWrites.delete(pods, NAME))
+                                        .object());
         for (Supplier<ApiObject> write : writes) {
             ApiObject answer = write.get();
 

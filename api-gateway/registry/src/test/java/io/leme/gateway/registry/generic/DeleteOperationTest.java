@@ -55,7 +55,8 @@ class DeleteOperationTest extends EngineFixture {
     void otherwiseTheObjectGoesAtOnce(PropagationPolicy policy) {
         ApiObject made = create(configMaps, "{'metadata':{'name':'a'}}");
 
-        assertThat(delete(configMaps, made, options(policy))).isInstanceOf(DeleteOutcome.Gone.class);
+        assertThat(delete(configMaps, made, options(policy)))
+                .isInstanceOf(DeleteOutcome.Gone.class);
 
         assertThat(configMaps.list("default", ListOptions.ALL).items()).isEmpty();
     }

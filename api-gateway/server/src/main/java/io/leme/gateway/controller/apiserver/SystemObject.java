@@ -6,6 +6,7 @@ import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -14,7 +15,6 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.StatusReason;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -31,12 +31,7 @@ record SystemObject(Resource resource, NamespacedName name) {
 
     /// The most recent state, read only.
     Optional<ObjectNode> find() {
-        try {
-            return Optional.of(resource.get(name, "").tree());
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return Optional.empty();
-        }
+        return resource.find(name, "").map(ApiObject::tree);
     }
 
     /// Creates the object if it does not exist.

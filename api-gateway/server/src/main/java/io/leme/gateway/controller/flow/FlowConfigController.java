@@ -24,7 +24,8 @@ import java.util.concurrent.CountDownLatch;
 /// Threads: one does all the work; two informers wake it.
 public final class FlowConfigController implements AutoCloseable {
     private static final Duration RESTORE_INTERVAL = Duration.ofMinutes(1);
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(1));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofSeconds(1));
 
     private final FlowObjects objects;
     private final FlowControl flows;

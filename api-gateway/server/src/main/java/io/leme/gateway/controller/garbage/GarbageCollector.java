@@ -39,7 +39,8 @@ import org.slf4j.LoggerFactory;
 /// another. The collector's lock guards the graph, and is never held during a request.
 public final class GarbageCollector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
-    private static final ExponentialBackoff BACKOFF = ExponentialBackoff.upTo(Duration.ofSeconds(10));
+    private static final ExponentialBackoff BACKOFF =
+            ExponentialBackoff.upTo(Duration.ofSeconds(10));
     private static final int WORKERS = 2;
 
     private final GarbageCollectorClient client;

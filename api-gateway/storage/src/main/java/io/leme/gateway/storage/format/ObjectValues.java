@@ -121,7 +121,8 @@ public final class ObjectValues {
         } else if (logged.size() < MAX_LOGGED_VALUES && logged.add(error)) {
             LOG.error("Can't read the value of {} at revision {}: {}", key, revision, why);
         }
-        return new DecodedValue(nameOnly(key, revision).unreadable(error), new byte[0], null, false);
+        return new DecodedValue(
+                nameOnly(key, revision).unreadable(error), new byte[0], null, false);
     }
 
     /// Stands for an object whose content is not known.

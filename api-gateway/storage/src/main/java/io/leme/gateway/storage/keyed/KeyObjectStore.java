@@ -23,7 +23,6 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -127,19 +126,6 @@ public final class KeyObjectStore implements ObjectStore {
     public UpdateOutcome guaranteedUpdate(
             NamespacedName name, ApiObject cached, ObjectUpdate update) {
         return new GuaranteedUpdate(writer, name, update).run(cached);
-    }
-
-    @Override
-    public ApiObject delete(NamespacedName name, Consumer<ApiObject> check) {
-        UpdateOutcome outcome =
-                guaranteedUpdate(
-                        name,
-                        current -> {
-                            ApiObject present = current.orElseThrow(() -> missing(name));
-                            check.accept(present);
-                            return new ObjectUpdate.Decision.Delete(present.copy());
-                        });
-        return outcome.object();
     }
 
     @Override

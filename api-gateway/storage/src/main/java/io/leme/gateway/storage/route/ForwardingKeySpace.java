@@ -1,8 +1,11 @@
 package io.leme.gateway.storage.route;
 
 import io.leme.gateway.storage.keyed.KeySpace;
+import io.leme.machinery.meta.WriteGuard;
+import java.util.List;
+import java.util.function.Supplier;
 
-/// Passes the reads of a key space on, and leaves its writes to a subclass.
+/// Passes all operations on to a key space. A subclass may wrap or refuse the writes.
 abstract class ForwardingKeySpace implements KeySpace {
     final KeySpace keys;
 
@@ -28,5 +31,24 @@ abstract class ForwardingKeySpace implements KeySpace {
     @Override
     public Feed feed(String prefix, long after, Listener listener) {
         return keys.feed(prefix, after, listener);
+    }
+
+    @Override
+    public Attempt put(String key, byte[] value, long expected, List<WriteGuard> guards) {
+        return write(() -> keys.put(key, value, expected, guards));
+    }
+
+    @Override
+    public Creation create(String key, byte[] value, Version other, List<WriteGuard> guards) {
+        return write(() -> keys.create(key, value, other, guards));
+    }
+
+    @Override
+    public Attempt delete(String key, long expected, List<WriteGuard> guards) {
+        return write(() -> keys.delete(key, expected, guards));
+    }
+
+    <T> T write(Supplier<T> write) {
+        return write.get();
     }
 }

@@ -1,11 +1,9 @@
 package io.leme.gateway.storage.route;
 
 import io.leme.gateway.storage.keyed.KeySpace;
-import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
-import java.util.List;
+import java.util.function.Supplier;
 
 /// Refuses all writes. Requests are refused before they get here; this holds for the gateway's own
 /// code too.
@@ -15,21 +13,7 @@ public final class ReadOnlyKeySpace extends ForwardingKeySpace {
     }
 
     @Override
-    public Attempt put(String key, byte[] value, long expected, List<WriteGuard> guards) {
-        throw refusal();
-    }
-
-    @Override
-    public Creation create(String key, byte[] value, Version other, List<WriteGuard> guards) {
-        throw refusal();
-    }
-
-    @Override
-    public Attempt delete(String key, long expected, List<WriteGuard> guards) {
-        throw refusal();
-    }
-
-    private static ApiException refusal() {
-        return ApiErrors.of(StatusReason.FORBIDDEN, "the gateway is read-only");
+    <T> T write(Supplier<T> write) {
+        throw ApiErrors.of(StatusReason.FORBIDDEN, "the gateway is read-only");
     }
 }

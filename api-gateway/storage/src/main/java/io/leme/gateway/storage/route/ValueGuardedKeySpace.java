@@ -49,11 +49,6 @@ public final class ValueGuardedKeySpace extends ForwardingKeySpace {
         }
     }
 
-    @Override
-    public Attempt delete(String key, long expected, List<WriteGuard> guards) {
-        return keys.delete(key, expected, guards);
-    }
-
     private List<WriteGuard> all(byte[] value, List<WriteGuard> guards) {
         List<WriteGuard> more = guardsOf.apply(value);
         return more.isEmpty() ? guards : Stream.concat(guards.stream(), more.stream()).toList();

@@ -2,8 +2,6 @@ package io.leme.gateway.storage.route;
 
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
-import io.leme.machinery.meta.WriteGuard;
-import java.util.List;
 import java.util.function.LongSupplier;
 
 /// Treats the revisions before a window as compacted, although the store may keep them as history.
@@ -43,20 +41,5 @@ public final class WindowedKeySpace extends ForwardingKeySpace {
     @Override
     public KeySpace withoutWindow() {
         return keys;
-    }
-
-    @Override
-    public Attempt put(String key, byte[] value, long expected, List<WriteGuard> guards) {
-        return keys.put(key, value, expected, guards);
-    }
-
-    @Override
-    public Creation create(String key, byte[] value, Version other, List<WriteGuard> guards) {
-        return keys.create(key, value, other, guards);
-    }
-
-    @Override
-    public Attempt delete(String key, long expected, List<WriteGuard> guards) {
-        return keys.delete(key, expected, guards);
     }
 }

@@ -66,10 +66,6 @@ public final class ObjectChange {
         return state == null ? 0 : state.heldBytes();
     }
 
-    NamespacedName name() {
-        return name;
-    }
-
     @Nullable ApiObject before() {
         return before;
     }

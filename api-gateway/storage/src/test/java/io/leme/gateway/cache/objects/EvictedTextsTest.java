@@ -2,6 +2,7 @@ package io.leme.gateway.cache.objects;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static io.leme.gateway.storage.StorageSamples.selection;
+import static io.leme.gateway.storage.WritePreconditionContract.deleteFrom;
 import static io.leme.machinery.meta.ExpectedRefusal.refusalOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,7 +109,7 @@ class EvictedTextsTest {
         assertThat(all.items().get(100).hasText()).isFalse();
 
         setPhase(name(100), "Running");
-        cache.delete(name(101), _ -> {});
+        deleteFrom(cache, name(101));
 
         assertThat(texts(all)).isEqualTo(before);
         assertThat(first.remainingItemCount()).hasValue(PODS - 90);
@@ -134,7 +135,7 @@ class EvictedTextsTest {
                         Duration.ofHours(1));
         try (ObjectWatch watch = cache.watch(query)) {
             setPhase(STUB, "Running");
-            cache.delete(name(2), _ -> {});
+            deleteFrom(cache, name(2));
 
             for (int i = 1; i <= 2; i++) {
                 var signal = (WatchSignal.Changed) watch.next();
@@ -179,7 +180,7 @@ class EvictedTextsTest {
 
         assertThat(next * ObjectSet.OBJECT_BYTES)
                 .isBetween(budget.residentLimitBytes() * 4 / 5, budget.residentLimitBytes());
-        assertThat(cache.delete(STUB, _ -> {}).name()).isEqualTo(STUB);
+        assertThat(deleteFrom(cache, STUB).name()).isEqualTo(STUB);
     }
 
     private ObjectPage page(String token) {

@@ -97,7 +97,7 @@ class KeyObjectStoreTest extends ObjectStoreContract {
             var other = new KeyObjectStore(keys, TYPE, System::nanoTime);
             var green = new ObjectUpdate.Decision.Write(painted(updated, "green"));
             ApiObject foreign = other.guaranteedUpdate(created.name(), _ -> green).object();
-            ApiObject deleted = store.delete(created.name(), _ -> {});
+            ApiObject deleted = deleteFrom(store, created.name());
 
             assertThat(changed(feed).object()).isSameAs(created);
             assertThat(changed(feed).object()).isSameAs(updated);

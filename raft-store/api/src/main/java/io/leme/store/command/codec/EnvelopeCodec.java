@@ -4,8 +4,8 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.CountingOutput;
 import io.leme.store.base.MalformedBytesException;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Envelope;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -21,8 +21,9 @@ import java.util.OptionalLong;
 /// the encoding with golden bytes.
 ///
 /// Version 2 is for envelopes with a time. The time follows the sequence, and each command is
-/// followed by its [CommandAuthor] with a length. An author that equals the one before it is the number 0,
-/// and any other has 1 added to its length. The one before the first is [CommandAuthor#NONE].
+/// followed by its [CommandAuthor] with a length. An author that equals the one before it is the
+/// number 0, and any other has 1 added to its length. The one before the first is
+/// [CommandAuthor#NONE].
 public final class EnvelopeCodec {
     static final int WITHOUT_TIME = 1;
     static final int WITH_TIME = 2;

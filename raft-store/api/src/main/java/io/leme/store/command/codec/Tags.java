@@ -2,9 +2,9 @@ package io.leme.store.command.codec;
 
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.MemberAlarm;
-import io.leme.store.command.RolePermission;
 import io.leme.store.command.Range.SortOrder;
 import io.leme.store.command.Range.SortTarget;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.TxnCompare.Relation;
 
 /// The numbers that version 1 of the log format uses for commands, flags and enums. They are

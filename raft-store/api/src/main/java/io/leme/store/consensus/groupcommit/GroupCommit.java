@@ -3,8 +3,8 @@ package io.leme.store.consensus.groupcommit;
 import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.Result;
@@ -106,7 +106,8 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
     }
 
     @Override
-    public CompletableFuture<Result> propose(Command command, CommandAuthor author, Requester requester) {
+    public CompletableFuture<Result> propose(
+            Command command, CommandAuthor author, Requester requester) {
         int bytes = EnvelopeCodec.encodedSize(command);
         // A standby has to take whatever its source has accepted.
         if (bytes > log.maxEntryBytes() - ENVELOPE_OVERHEAD

@@ -1,8 +1,8 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.Ticker;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Envelope;
 import io.leme.store.telemetry.CallStages;
 import java.util.List;
@@ -58,7 +58,8 @@ final class InFlightEntry {
         var authors = new CommandAuthor[commands.length];
         for (int i = 0; i < commands.length; i++) {
             commands[i] = proposals.get(i).command();
-            authors[i] = timeMillis == Envelope.NO_TIME ? CommandAuthor.NONE : proposals.get(i).author();
+            authors[i] =
+                    timeMillis == Envelope.NO_TIME ? CommandAuthor.NONE : proposals.get(i).author();
         }
         return new Envelope(origin, sequence, timeMillis, List.of(commands), List.of(authors));
     }

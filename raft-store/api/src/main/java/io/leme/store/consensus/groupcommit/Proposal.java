@@ -1,8 +1,8 @@
 package io.leme.store.consensus.groupcommit;
 
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Result;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.error.StoreErrorException;

@@ -27,7 +27,8 @@ final class AuthorTest {
         String letters = "x".repeat(1_000);
 
         CommandAuthor cut = CommandAuthor.of(euros, euros, euros, euros, euros, euros);
-        CommandAuthor longest = CommandAuthor.of(letters, letters, letters, letters, letters, letters);
+        CommandAuthor longest =
+                CommandAuthor.of(letters, letters, letters, letters, letters, letters);
 
         assertThat(cut.user()).isEqualTo("€".repeat(85));
         assertThat(cut.verb()).isEqualTo("€".repeat(10));

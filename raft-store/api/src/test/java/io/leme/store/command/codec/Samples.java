@@ -2,11 +2,10 @@ package io.leme.store.command.codec;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
@@ -17,15 +16,16 @@ import io.leme.store.command.FollowState;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.KeyVersion;
 import io.leme.store.command.Login;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
-import io.leme.store.command.RolePermission;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.SourceNotes;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
@@ -53,7 +53,9 @@ public final class Samples {
         samples.put(
                 "publish-member",
                 new PublishMember(-5, "één", List.of("http://a:2380", "http://b:2380"), List.of()));
-        samples.put("switch-alarm", new SwitchAlarm(new MemberAlarm(-3, MemberAlarm.Kind.NO_SPACE), true));
+        samples.put(
+                "switch-alarm",
+                new SwitchAlarm(new MemberAlarm(-3, MemberAlarm.Kind.NO_SPACE), true));
         samples.put("login", new Login("één", 7, "abcdefghABCDEFGH"));
         samples.put("on-behalf", new CallerCommand("zwei", 300, new Compact(5)));
         samples.put(

@@ -1,5 +1,6 @@
 package io.leme.store.archive.bucket;
 
+import io.leme.common.file.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -57,7 +58,7 @@ public final class FolderBucket implements Bucket {
             }
             createFolder(parent(file));
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            sync(parent(file));
+            DurableFiles.force(parent(file));
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -157,18 +158,12 @@ public final class FolderBucket implements Bucket {
                     folder,
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
-            sync(parent(folder));
+            DurableFiles.force(parent(folder));
         }
     }
 
     private static Path parent(Path file) {
         return Objects.requireNonNull(file.getParent());
-    }
-
-    private static void sync(Path folder) throws IOException {
-        try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
     }
 
     private static final class SyncingOutput extends OutputStream {

@@ -10,6 +10,7 @@ import io.leme.store.storage.files.TarReader;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -142,7 +143,9 @@ public final class Pieces {
                             var last = new LogPosition(content.readLong(), name.index());
                             try {
                                 files.read(new TarReader(content));
-                            } catch (IOException | StorageException unpacking) {
+                            } catch (IOException
+                                    | StorageException
+                                    | UncheckedIOException unpacking) {
                                 failure.set(unpacking);
                             }
                             return last;

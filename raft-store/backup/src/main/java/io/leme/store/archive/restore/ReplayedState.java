@@ -1,5 +1,6 @@
 package io.leme.store.archive.restore;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
 import io.leme.store.archive.format.BadPieceException;
@@ -8,8 +9,8 @@ import io.leme.store.archive.format.LogSegment;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.archive.format.SegmentName;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.KeyVersion;
@@ -24,7 +25,6 @@ import io.leme.store.mvcc.revision.RevisionStamp;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.StateDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;

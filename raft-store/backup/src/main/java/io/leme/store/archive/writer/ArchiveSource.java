@@ -1,10 +1,10 @@
 package io.leme.store.archive.writer;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarReader;
 import java.io.IOException;
 import java.nio.file.Path;

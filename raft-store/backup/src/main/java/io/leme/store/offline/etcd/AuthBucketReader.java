@@ -1,6 +1,7 @@
 package io.leme.store.offline.etcd;
 
 import com.google.protobuf.ByteString;
+import io.leme.common.protobuf.RawProtobuf;
 import io.leme.store.auth.AuthRole;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
@@ -52,22 +53,26 @@ final class AuthBucketReader {
                 root,
                 EtcdDatabase.USERS,
                 (key, row) -> {
-                    var fields = ProtobufFields.of(row);
-                    var roles = new TreeSet<>(fields.strings(ROLES));
-                    String name = fields.string(NAME);
+                    var fields = RawProtobuf.parse(row.unsafeArray());
+                    var roles =
+                            new TreeSet<>(
+                                    fields.all(ROLES).stream()
+                                            .map(ByteString::toStringUtf8)
+                                            .toList());
+                    String name = fields.text(NAME);
                     users.put(name, new AuthUser(name, hash(fields), roles));
                 });
         return users;
     }
 
     /// A user whose password was removed can get one again, unlike one that was added without.
-    private static String hash(ProtobufFields user) throws IOException {
+    private static String hash(RawProtobuf user) throws IOException {
         for (ByteString options : user.all(OPTIONS)) {
             if (UserAddOptions.parseFrom(options).getNoPassword()) {
                 return "";
             }
         }
-        return user.string(HASH).isEmpty() ? Passwords.LOCKED_HASH : user.string(HASH);
+        return user.text(HASH).isEmpty() ? Passwords.LOCKED_HASH : user.text(HASH);
     }
 
     private static NavigableMap<String, AuthRole> roles(BoltBucket root) throws IOException {
@@ -76,12 +81,12 @@ final class AuthBucketReader {
                 root,
                 EtcdDatabase.ROLES,
                 (key, row) -> {
-                    var fields = ProtobufFields.of(row);
+                    var fields = RawProtobuf.parse(row.unsafeArray());
                     List<RolePermission> permissions = new ArrayList<>();
                     for (ByteString each : fields.all(PERMISSIONS)) {
                         permissions.add(permission(io.leme.wire.auth.Permission.parseFrom(each)));
                     }
-                    String name = fields.string(NAME);
+                    String name = fields.text(NAME);
                     roles.put(name, new AuthRole(name, permissions));
                 });
         return roles;

@@ -1,5 +1,6 @@
 package io.leme.store.offline.etcd;
 
+import io.leme.common.protobuf.RawProtobuf;
 import io.leme.store.auth.AuthState;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
@@ -9,8 +10,8 @@ import io.leme.store.lease.Lease;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.offline.BadSnapshotException;
 import io.leme.store.offline.SnapshotFile;
-import io.leme.store.offline.bolt.BoltFile;
 import io.leme.store.offline.bolt.BoltBucket;
+import io.leme.store.offline.bolt.BoltFile;
 import io.leme.wire.kv.KeyValue;
 import java.io.IOException;
 import java.lang.foreign.Arena;
@@ -72,9 +73,9 @@ public final class EtcdContent {
     /// A lease is a protobuf message with id (1), granted seconds (2) and, if etcd checkpoints
     /// leases, remaining seconds (3).
     private static Lease lease(Bytes key, Bytes row) throws IOException {
-        var fields = ProtobufFields.of(row);
+        var fields = RawProtobuf.parse(row.unsafeArray());
         long id = new ByteInput(key).fixed64();
-        return new Lease(id, fields.number(LEASE_TTL), fields.number(LEASE_REMAINING));
+        return new Lease(id, fields.integer(LEASE_TTL), fields.integer(LEASE_REMAINING));
     }
 
     /// Visits all versions of all keys, in the order of their revisions.

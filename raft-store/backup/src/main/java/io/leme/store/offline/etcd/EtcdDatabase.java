@@ -45,7 +45,8 @@ final class EtcdDatabase {
     }
 
     /// Visits the rows of a bucket, which may be missing.
-    static void forEach(BoltBucket root, String name, BoltBucket.Visitor visitor) throws IOException {
+    static void forEach(BoltBucket root, String name, BoltBucket.Visitor visitor)
+            throws IOException {
         Optional<BoltBucket> bucket = root.bucket(name);
         if (bucket.isPresent()) {
             bucket.get().forEach(visitor);

@@ -1,6 +1,7 @@
 package io.leme.store.offline.etcd;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.leme.common.protobuf.RawProtobuf;
 import io.leme.store.apply.AlarmTable;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
@@ -14,8 +15,8 @@ import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.offline.BadSnapshotException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
-import io.leme.store.offline.bolt.BoltFile;
 import io.leme.store.offline.bolt.BoltBucket;
+import io.leme.store.offline.bolt.BoltFile;
 import io.leme.store.storage.Backend;
 import io.leme.store.storage.BackendFactory;
 import io.leme.store.storage.Batch;
@@ -106,10 +107,10 @@ public final class EtcdSnapshot implements DataDirectoryBuilder.Source {
     /// Copies the alarms. The key of a row is a protobuf message with member (1) and type (2).
     private static void copyAlarms(BoltBucket root, IndexedBatch rows) throws IOException {
         for (Bytes key : EtcdDatabase.rows(root, EtcdDatabase.ALARMS).keySet()) {
-            var alarm = ProtobufFields.of(key);
+            var alarm = RawProtobuf.parse(key.unsafeArray());
             for (MemberAlarm.Kind kind : MemberAlarm.Kind.values()) {
-                if (alarm.number(ALARM_TYPE) == EtcdDatabase.alarmType(kind)) {
-                    var raised = new MemberAlarm(alarm.number(ALARM_MEMBER), kind);
+                if (alarm.integer(ALARM_TYPE) == EtcdDatabase.alarmType(kind)) {
+                    var raised = new MemberAlarm(alarm.integer(ALARM_MEMBER), kind);
                     AlarmTable.put(rows, new SwitchAlarm(raised, true));
                 }
             }

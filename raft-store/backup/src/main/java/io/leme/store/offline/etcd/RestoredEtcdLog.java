@@ -2,7 +2,7 @@ package io.leme.store.offline.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.leme.store.base.Bytes;
+import io.leme.common.protobuf.RawProtobuf;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.MemberDirectory.Owner;
 import java.io.BufferedInputStream;
@@ -85,7 +85,7 @@ public final class RestoredEtcdLog {
             for (long frame = frame(frames); frame != 0; frame = frame(frames)) {
                 long length = frame & (1L << LENGTH_BITS) - 1;
                 if (length > MAX_RECORD_BYTES
-                        || !take(ProtobufFields.of(Bytes.wrap(frames.readNBytes((int) length))))) {
+                        || !take(RawProtobuf.parse(frames.readNBytes((int) length)))) {
                     return false;
                 }
                 frames.skipNBytes(frame >>> LENGTH_BITS & 7);
@@ -103,23 +103,23 @@ public final class RestoredEtcdLog {
     }
 
     /// @return whether a restore writes such a record
-    private boolean take(ProtobufFields record) throws IOException {
-        checksum.update(record.bytes(3).unsafeArray());
-        if (record.number(2) != checksum.getValue()) {
+    private boolean take(RawProtobuf record) throws IOException {
+        checksum.update(record.bytes(3).toByteArray());
+        if (record.integer(2) != checksum.getValue()) {
             return false;
         }
-        var data = ProtobufFields.of(record.bytes(3));
-        return switch ((int) record.number(1)) {
+        var data = RawProtobuf.parse(record.bytes(3).toByteArray());
+        return switch ((int) record.integer(1)) {
             case CHECKSUM -> true;
             case METADATA -> {
-                memberId = data.number(1);
-                clusterId = data.number(2);
+                memberId = data.integer(1);
+                clusterId = data.integer(2);
                 yield true;
             }
             case ENTRY -> takeEntry(data);
-            case STATE -> data.number(1) == 1;
+            case STATE -> data.integer(1) == 1;
             case SNAPSHOT -> {
-                snapshotIndex = data.number(1);
+                snapshotIndex = data.integer(1);
                 yield true;
             }
             default -> false;
@@ -128,18 +128,18 @@ public final class RestoredEtcdLog {
 
     /// An entry has type (1), term (2) and data (4). A change of members has type (2), the id of
     /// the member (3), and its description as JSON (4).
-    private boolean takeEntry(ProtobufFields entry) throws IOException {
-        if (entry.number(1) != CONF_CHANGE || entry.number(2) != 1) {
+    private boolean takeEntry(RawProtobuf entry) throws IOException {
+        if (entry.integer(1) != CONF_CHANGE || entry.integer(2) != 1) {
             return false;
         }
-        var change = ProtobufFields.of(entry.bytes(4));
-        if (change.number(2) != ADD_NODE) {
+        var change = RawProtobuf.parse(entry.bytes(4).toByteArray());
+        if (change.integer(2) != ADD_NODE) {
             return false;
         }
-        JsonNode member = new ObjectMapper().readTree(change.bytes(4).unsafeArray());
+        JsonNode member = new ObjectMapper().readTree(change.bytes(4).toByteArray());
         List<URI> peerUrls = new ArrayList<>();
         member.path("peerURLs").forEach(url -> peerUrls.add(URI.create(url.asText())));
-        members.add(new MemberAddress(change.number(3), member.path("name").asText(), peerUrls));
+        members.add(new MemberAddress(change.integer(3), member.path("name").asText(), peerUrls));
         return true;
     }
 }

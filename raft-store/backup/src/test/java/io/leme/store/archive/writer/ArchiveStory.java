@@ -2,6 +2,7 @@ package io.leme.store.archive.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Head;
@@ -20,7 +21,6 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.HeapBackend;
 import io.leme.store.storage.Table;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.StateDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

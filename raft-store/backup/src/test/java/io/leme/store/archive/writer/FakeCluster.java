@@ -2,6 +2,7 @@ package io.leme.store.archive.writer;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.archive.bucket.FaultyBucket;
 import io.leme.store.archive.format.BaseName;
 import io.leme.store.archive.format.Catalog;
@@ -15,7 +16,6 @@ import io.leme.store.consensus.CommittedEntry;
 import io.leme.store.consensus.CommittedLog;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.storage.CorruptionException;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarReader;
 import java.io.IOException;
 import java.nio.file.Files;

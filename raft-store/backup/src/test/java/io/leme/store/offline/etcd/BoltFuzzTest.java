@@ -9,13 +9,13 @@ import io.leme.store.apply.BackendKind;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
-import io.leme.store.command.RolePermission;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Range;
+import io.leme.store.command.RolePermission;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.KeyBucketRow;
@@ -61,7 +61,8 @@ class BoltFuzzTest implements FuzzTarget {
                     new AuthChange.AddUser("user", "hash"),
                     new AuthChange.AddRole("role"),
                     new AuthChange.GrantPermission(
-                            "role", new RolePermission(RolePermission.Kind.READ, KeyInterval.EVERYTHING)),
+                            "role",
+                            new RolePermission(RolePermission.Kind.READ, KeyInterval.EVERYTHING)),
                     new AuthChange.GrantRole("user", "role"),
                     new SwitchAlarm(new MemberAlarm(1, MemberAlarm.Kind.NO_SPACE), true));
             try (ReadView view = state.applier().open()) {

@@ -9,12 +9,12 @@ import io.leme.store.apply.StateRestore;
 import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.RolePermission;
 import io.leme.store.command.SwitchAlarm;
@@ -194,7 +194,8 @@ class EtcdExportTest {
     @Test
     void usersRolesAndAlarmsComeBack() throws IOException {
         var everything = new RolePermission(RolePermission.Kind.READ, KeyInterval.EVERYTHING);
-        var one = new RolePermission(RolePermission.Kind.WRITE, KeyInterval.single(Bytes.utf8("a")));
+        var one =
+                new RolePermission(RolePermission.Kind.WRITE, KeyInterval.single(Bytes.utf8("a")));
         state.apply(
                 new AuthChange.AddUser("root", "a hash"),
                 new AuthChange.GrantRole("root", "root"),

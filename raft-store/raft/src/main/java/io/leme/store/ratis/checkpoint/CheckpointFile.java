@@ -1,10 +1,11 @@
 package io.leme.store.ratis.checkpoint;
 
-import io.leme.store.ratis.log.Directories;
+import io.leme.common.file.DurableFiles;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Map;
@@ -25,7 +26,8 @@ final class CheckpointFile {
     /// All files of a directory, by their paths within it.
     static Map<String, CheckpointFile> allIn(Path directory) throws IOException {
         Map<String, CheckpointFile> files = new TreeMap<>();
-        for (Path path : Directories.files(directory)) {
+        for (Path path :
+                DurableFiles.tree(directory).stream().filter(Files::isRegularFile).toList()) {
             String name = directory.relativize(path).toString().replace('\\', '/');
             files.put(name, new CheckpointFile(path));
         }

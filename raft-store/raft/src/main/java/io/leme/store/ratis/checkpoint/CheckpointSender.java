@@ -1,12 +1,12 @@
 package io.leme.store.ratis.checkpoint;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.error.GrpcCode;
-import io.leme.store.ratis.log.Directories;
 import io.leme.store.ratis.peer.PeerService;
 import io.leme.store.ratis.transport.OutboundMessage;
 import io.leme.store.ratis.transport.PeerStream;
@@ -63,7 +63,7 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
         this.state = state;
         this.root = root;
         this.deletions = deletions;
-        Directories.delete(root);
+        DurableFiles.remove(root);
     }
 
     /// Called for each entry that was applied.
@@ -168,7 +168,7 @@ public final class CheckpointSender implements PeerService.CheckpointSource {
 
     private static void deleteQuietly(Path directory) {
         try {
-            Directories.delete(directory);
+            DurableFiles.remove(directory);
         } catch (IOException | UncheckedIOException e) {
             LOG.warn("{} could not be deleted: {}", directory, e.toString());
         }

@@ -1,7 +1,7 @@
 package io.leme.store.ratis.checkpoint;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
-import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -83,8 +83,8 @@ final class IncomingCheckpoint {
                 if (sent != checkedFiles || sent != files.size()) {
                     throw new IOException(checkedFiles + " of " + sent + " files arrived");
                 }
-                Directories.sync(directory);
-                Directories.sync(directory.resolve(".."));
+                DurableFiles.force(directory);
+                DurableFiles.force(directory.resolve(".."));
                 complete = true;
             }
         }
@@ -106,7 +106,7 @@ final class IncomingCheckpoint {
 
     void discard() throws IOException {
         files.clear();
-        Directories.delete(directory);
+        DurableFiles.remove(directory);
     }
 
     private void deleteUnlessKept() throws IOException {
@@ -153,7 +153,7 @@ final class IncomingCheckpoint {
         if (Files.size(file.path()) != bytes || file.part().crc32c() != crc32c) {
             throw new IOException(file.path().getFileName() + " arrived damaged");
         }
-        Directories.sync(file.path());
+        DurableFiles.force(file.path());
         started = null;
         checkedFiles++;
     }

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.checkpoint;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReadIndex;
@@ -7,7 +8,6 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.ratis.config.PeerIds;
 import io.leme.store.ratis.config.RatisSettings;
 import io.leme.store.ratis.config.RatisSettings.Member;
-import io.leme.store.ratis.log.Directories;
 import io.leme.store.ratis.log.LogRepair;
 import io.leme.store.ratis.peer.PeerChannels;
 import io.leme.store.ratis.peer.PeerReply;
@@ -178,13 +178,13 @@ public final class RepairSource implements AutoCloseable {
                     same && after.getIndex() > position.index() ? before.configuration : after);
             install.accept(fetched);
         } finally {
-            Directories.delete(fetched);
+            DurableFiles.remove(fetched);
         }
     }
 
     private static CompletableFuture<Void> move(Path from, Path to) {
         try {
-            Directories.delete(to);
+            DurableFiles.remove(to);
             Files.move(from, to);
             return CompletableFuture.completedFuture(null);
         } catch (IOException failure) {

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -79,7 +80,7 @@ public final class AppliedMarker {
     /// For a member that gives up its entries.
     static void delete(Path directory) throws IOException {
         Files.deleteIfExists(directory.resolve(FILE));
-        Directories.sync(directory);
+        DurableFiles.force(directory);
     }
 
     /// Called by the thread that writes the log, after a sync and before it is acknowledged.

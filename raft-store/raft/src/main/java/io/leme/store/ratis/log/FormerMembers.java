@@ -2,6 +2,7 @@ package io.leme.store.ratis.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
@@ -42,7 +43,6 @@ public final class FormerMembers {
                         .map(id -> Long.toHexString(id) + "\n")
                         .sorted()
                         .collect(Collectors.joining());
-        Directories.replace(directory.resolve(FILE), lines.getBytes(UTF_8));
-        Directories.sync(directory);
+        DurableFiles.write(directory.resolve(FILE), lines.getBytes(UTF_8));
     }
 }

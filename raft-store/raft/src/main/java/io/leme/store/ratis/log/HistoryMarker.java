@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.Voter.History;
 import io.leme.store.ratis.config.RatisSettings;
@@ -63,7 +64,7 @@ public final class HistoryMarker {
         boolean alone = settings.members().size() == 1 && !settings.joining();
         if (!alone && applied.index() < 0 && !Files.exists(settings.segments())) {
             Files.write(directory.resolve(UNKNOWN), new byte[0]);
-            Directories.sync(directory);
+            DurableFiles.force(directory);
         }
         boolean unknown = Files.exists(directory.resolve(UNKNOWN));
         return new HistoryMarker(directory, unknown ? History.UNKNOWN : History.INTACT);
@@ -73,13 +74,13 @@ public final class HistoryMarker {
     static void delete(Path directory) throws IOException {
         Files.deleteIfExists(directory.resolve(UNKNOWN));
         Files.deleteIfExists(directory.resolve(LOST));
-        Directories.sync(directory);
+        DurableFiles.force(directory);
     }
 
     /// Marks a member that does not run, before it gives up entries.
     static void markLost(Path directory) throws IOException {
         Files.write(directory.resolve(LOST), new byte[0]);
-        Directories.sync(directory);
+        DurableFiles.force(directory);
     }
 
     public History history() {
@@ -96,7 +97,7 @@ public final class HistoryMarker {
                 delete(directory);
             } else {
                 Files.write(directory.resolve(to == History.LOST ? LOST : UNKNOWN), new byte[0]);
-                Directories.sync(directory);
+                DurableFiles.force(directory);
             }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);

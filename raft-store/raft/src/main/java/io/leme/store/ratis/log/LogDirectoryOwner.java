@@ -2,6 +2,7 @@ package io.leme.store.ratis.log;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.config.RatisSettings;
 import java.io.IOException;
@@ -37,9 +38,9 @@ public final class LogDirectoryOwner {
                                 .formatted(applied.index(), directory));
             }
             Files.createDirectories(directory);
-            Directories.replace(file, (expected + System.lineSeparator()).getBytes(UTF_8));
-            Directories.sync(directory);
-            Directories.sync(directory.resolve(".."));
+            DurableFiles.write(file, (expected + System.lineSeparator()).getBytes(UTF_8));
+
+            DurableFiles.force(directory.resolve(".."));
             return;
         }
         if (!found.equals(expected)) {

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.DamagedDataException.Part;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.config.RatisSettings;
@@ -118,7 +119,7 @@ public final class LogInspection {
             for (Segment segment : segments.reversed()) {
                 Files.delete(segment.file());
             }
-            Directories.sync(directory);
+            DurableFiles.force(directory);
         }
     }
 
@@ -162,7 +163,7 @@ public final class LogInspection {
 
     private long open(Segment segment) throws IOException {
         // Writes of a killed process can be read here, and may not be on disk yet.
-        Directories.sync(segment.file());
+        DurableFiles.force(segment.file());
         SegmentScan scan = scan(segment);
         if (scan.lastIndex() > marker.lastOnDisk()) {
             // After a failed sync, Linux keeps the pages as if they were written, and the next sync

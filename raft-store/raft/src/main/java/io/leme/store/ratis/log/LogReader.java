@@ -37,7 +37,7 @@ public final class LogReader {
     /// @throws UnusableLogException when it has no segments, or those of several clusters
     public static LogReader open(Path directory) throws IOException {
         List<List<Segment>> logs = new ArrayList<>();
-        for (Path group : Directories.children(directory)) {
+        for (Path group : Segment.children(directory)) {
             logs.add(Segment.in(group.resolve("current")));
         }
         logs.removeIf(List::isEmpty);

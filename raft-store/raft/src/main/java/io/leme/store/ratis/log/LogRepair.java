@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.config.RatisSettings;
 import java.io.IOException;
@@ -117,7 +118,7 @@ public final class LogRepair {
             marker.forgetSynced();
         }
         MetadataFile.CONFIGURATION.write(segments, configuration.toByteArray());
-        Directories.sync(segments);
+        DurableFiles.force(segments);
     }
 
     /// Whether this log has the entry at `position`, or begins right after it.
@@ -136,7 +137,7 @@ public final class LogRepair {
     private void raiseTerm(long term) throws IOException {
         if (MetadataFile.readTerm(segments) < term) {
             MetadataFile.writeVote(segments, RaftStorageMetadata.valueOf(term, null));
-            Directories.sync(segments);
+            DurableFiles.force(segments);
         }
     }
 
@@ -146,12 +147,12 @@ public final class LogRepair {
             return;
         }
         Path aside = settings.directory().resolve("damaged");
-        Directories.delete(aside);
+        DurableFiles.remove(aside);
         Files.createDirectory(aside);
         for (Segment segment : damaged) {
             Files.move(segment.file(), aside.resolve(segment.file().getFileName()));
         }
-        Directories.sync(aside);
-        Directories.sync(segments);
+        DurableFiles.force(aside);
+        DurableFiles.force(segments);
     }
 }

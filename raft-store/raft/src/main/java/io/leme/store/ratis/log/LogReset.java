@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.ratis.config.PeerIds;
@@ -84,7 +85,7 @@ public final class LogReset {
         MetadataFile.CONFIGURATION.write(segments, configuration(entry, self).toByteArray());
         for (Path directory :
                 List.of(settings.segments(), groupDirectory(), settings.directory())) {
-            Directories.sync(directory);
+            DurableFiles.force(directory);
         }
         new LogInspection(settings, entry).run();
     }
@@ -114,7 +115,7 @@ public final class LogReset {
     }
 
     private List<LogSegmentPath> segments() throws IOException {
-        return Directories.children(settings.segments()).stream()
+        return Segment.children(settings.segments()).stream()
                 .map(LogSegmentPath::matchLogSegment)
                 .filter(Objects::nonNull)
                 .sorted(Comparator.comparing(LogSegmentPath::getStartEnd))

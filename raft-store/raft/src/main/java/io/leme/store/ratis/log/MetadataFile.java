@@ -2,6 +2,7 @@ package io.leme.store.ratis.log;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.DamagedDataException.Part;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,8 +61,8 @@ public enum MetadataFile {
     /// Writes the file and then its copy. They are durable when `directory` is synced.
     public void write(Path directory, byte[] content) throws IOException {
         byte[] stored = withChecksum(content);
-        Directories.replace(fileIn(directory), stored);
-        Directories.replace(copyIn(directory), stored);
+        DurableFiles.replace(fileIn(directory), stored);
+        DurableFiles.replace(copyIn(directory), stored);
     }
 
     /// The content; empty if it was never written. May be called during a write.
@@ -92,7 +93,7 @@ public enum MetadataFile {
         byte[] copy = bytesOf(copyIn(directory)).orElse(null);
         if (content.isPresent() && !Arrays.equals(copy, Files.readAllBytes(fileIn(directory)))) {
             write(directory, content.get());
-            Directories.sync(directory);
+            DurableFiles.force(directory);
         }
     }
 
@@ -101,7 +102,7 @@ public enum MetadataFile {
         Optional<byte[]> copy = bytesOf(copyIn(directory)).flatMap(this::contentOf);
         if (copy.isPresent() && bytesOf(fileIn(directory)).flatMap(this::contentOf).isEmpty()) {
             write(directory, copy.get());
-            Directories.sync(directory);
+            DurableFiles.force(directory);
         }
     }
 

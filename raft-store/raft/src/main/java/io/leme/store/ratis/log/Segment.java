@@ -1,6 +1,7 @@
 package io.leme.store.ratis.log;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -17,7 +18,7 @@ record Segment(Path file, long first, OptionalLong last) {
 
     /// The segments in a directory, which need not exist, in the order of their entries.
     static List<Segment> in(Path directory) throws IOException {
-        return Directories.children(directory).stream()
+        return children(directory).stream()
                 .flatMap(Segment::of)
                 .sorted(Comparator.comparingLong(Segment::first))
                 .toList();
@@ -40,5 +41,15 @@ record Segment(Path file, long first, OptionalLong last) {
                                 file,
                                 Long.parseLong(name.group(2)),
                                 OptionalLong.of(Long.parseLong(name.group(3)))));
+    }
+
+    /// None if it is no directory.
+    static List<Path> children(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class TruncationMarker {
 
     public void set() throws IOException {
         Files.write(marker, new byte[0]);
-        Directories.sync(directory);
+        DurableFiles.force(directory);
     }
 
     /// Removes the marker after a truncation that has succeeded. Ratis passes over its failure and
@@ -53,11 +54,11 @@ public final class TruncationMarker {
     private void clear() throws IOException {
         List<Segment> segments = Segment.in(directory);
         if (!segments.isEmpty()) {
-            Directories.sync(segments.getLast().file());
+            DurableFiles.force(segments.getLast().file());
         }
-        Directories.sync(directory);
+        DurableFiles.force(directory);
         Files.delete(marker);
-        Directories.sync(directory);
+        DurableFiles.force(directory);
     }
 
     /// Repairs what an interrupted truncation has left, if there was one.

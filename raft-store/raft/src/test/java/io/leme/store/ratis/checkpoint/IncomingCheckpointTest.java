@@ -3,9 +3,9 @@ package io.leme.store.ratis.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.checkpoint.CheckpointSender.OutgoingCheckpoint;
-import io.leme.store.ratis.log.Directories;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -106,8 +106,18 @@ class IncomingCheckpointTest {
     private long bytesToFinish() throws IOException {
         long bytes = deliver(ask());
         assertThat(incoming.completed()).hasValue(POSITION);
-        assertThat(Directories.files(target)).hasSameSizeAs(Directories.files(source));
-        for (Path file : Directories.files(source)) {
+        assertThat(
+                        DurableFiles.tree(target).stream()
+                                .filter(Files::isRegularFile)
+                                .sorted()
+                                .toList())
+                .hasSameSizeAs(
+                        DurableFiles.tree(source).stream()
+                                .filter(Files::isRegularFile)
+                                .sorted()
+                                .toList());
+        for (Path file :
+                DurableFiles.tree(source).stream().filter(Files::isRegularFile).sorted().toList()) {
             assertThat(Files.mismatch(file, target.resolve(file.getFileName()))).isEqualTo(-1);
         }
         return bytes;

@@ -38,7 +38,7 @@ class SegmentEvictionTest {
         assertThat(PageCache.evict(file)).isEqualTo(OS.LINUX.isCurrentOs());
         assertThat(PageCache.evict(directory.resolve("log_0-0"))).isFalse();
 
-        assertThat(Directories.children(directory)).containsExactly(file);
+        assertThat(Segment.children(directory)).containsExactly(file);
         assertThat(file).hasContent("entry");
     }
 

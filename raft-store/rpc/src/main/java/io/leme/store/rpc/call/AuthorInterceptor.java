@@ -15,8 +15,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Adds the [CommandAuthor] to the context of the calls that can make revisions, where [CallerProposer]
-/// finds it. A call without an author costs one lookup in its metadata.
+/// Adds the [CommandAuthor] to the context of the calls that can make revisions, where
+/// [CallerProposer] finds it. A call without an author costs one lookup in its metadata.
 public final class AuthorInterceptor implements ServerInterceptor {
     /// For whom the caller writes, as a message `lemepb.Author`.
     public static final Metadata.Key<byte[]> HEADER =
@@ -66,7 +66,9 @@ public final class AuthorInterceptor implements ServerInterceptor {
     public static AuthorInterceptor forForwardedCalls() {
         return new AuthorInterceptor((_, metadata) -> {
             byte[] forwarded = metadata.get(FORWARDED);
-            return forwarded == null ? CommandAuthor.NONE : new CommandAuthor(Bytes.wrap(forwarded));
+            return forwarded == null
+                    ? CommandAuthor.NONE
+                    : new CommandAuthor(Bytes.wrap(forwarded));
         });
     }
 

@@ -1,9 +1,9 @@
 package io.leme.store.rpc.call;
 
 import io.leme.store.auth.CallerIdentity;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Login;
 import io.leme.store.command.Result;
 import io.leme.store.consensus.AuthoredProposer;

@@ -108,7 +108,8 @@ public final class MaintenanceService implements BindableService, MaintenanceGrp
     private CompletableFuture<List<MemberAlarm>> change(AlarmRequest request, boolean raise) {
         long member = request.getMemberID();
         return switch (request.getAlarm()) {
-            case NOSPACE -> alarms.change(new MemberAlarm(member, MemberAlarm.Kind.NO_SPACE), raise);
+            case NOSPACE ->
+                    alarms.change(new MemberAlarm(member, MemberAlarm.Kind.NO_SPACE), raise);
             case CORRUPT -> alarms.change(new MemberAlarm(member, MemberAlarm.Kind.CORRUPT), raise);
             case NONE, UNRECOGNIZED -> CompletableFuture.completedFuture(List.of());
         };

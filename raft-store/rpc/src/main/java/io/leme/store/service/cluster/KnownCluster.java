@@ -1,11 +1,10 @@
 package io.leme.store.service.cluster;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.consensus.PeerCalls;
-import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -129,7 +128,7 @@ public final class KnownCluster {
     private void write(Dated dated) {
         try {
             DurableFiles.write(file, withChecksum(dated.encode()));
-        } catch (IOException | StorageException failure) {
+        } catch (IOException failure) {
             LOG.warn("cannot write {}: {}", file, failure.toString());
         }
     }

@@ -32,7 +32,9 @@ public final class HealthChecks {
 
     /// The alarms of the cluster, whether this member is a learner, and the verdict on its health.
     public record MemberState(
-            Supplier<List<MemberAlarm>> alarms, BooleanSupplier learner, Supplier<Verdict> verdict) {}
+            Supplier<List<MemberAlarm>> alarms,
+            BooleanSupplier learner,
+            Supplier<Verdict> verdict) {}
 
     public HealthChecks(
             LeaderView leadership,

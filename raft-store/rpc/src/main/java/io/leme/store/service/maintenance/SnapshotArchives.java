@@ -1,5 +1,6 @@
 package io.leme.store.service.maintenance;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.FollowRow;
 import io.leme.store.consensus.ReplicatedState;
 import io.leme.store.error.StoreError;
@@ -13,10 +14,10 @@ import io.leme.store.storage.CancellableReader;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.files.TarWriter;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -148,7 +149,7 @@ public final class SnapshotArchives {
             try (Backend rows = backends.open(copy)) {
                 return FollowRow.read(rows).isComplete();
             }
-        } catch (StorageException failure) {
+        } catch (StorageException | UncheckedIOException failure) {
             LOG.warn("sending a database instead of an archive: {}", failure.getMessage());
             return false;
         }

@@ -7,9 +7,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.util.JsonFormat;
 import io.leme.store.base.Bytes;
-import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Compact;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Put;
@@ -105,7 +105,8 @@ class EntryLinesTest {
 
     @Test
     void timeAndAuthorFollowTheCommand() throws IOException {
-        CommandAuthor author = CommandAuthor.of("gateway", "a\"\n", "kubectl", "patch", "17", "bob");
+        CommandAuthor author =
+                CommandAuthor.of("gateway", "a\"\n", "kubectl", "patch", "17", "bob");
         StoredEntry entry =
                 entry(
                         new Envelope(

@@ -139,7 +139,8 @@ final class TimeCorrectionTest {
                 state.apply(new RaiseFormat(StateFormat.TIME_LIMITS, List.of()));
                 correction.run();
             }
-            state.applyAt(START + elapsed + error, CommandAuthor.NONE, StateUnderTest.put("a", "v"));
+            state.applyAt(
+                    START + elapsed + error, CommandAuthor.NONE, StateUnderTest.put("a", "v"));
         }
     }
 

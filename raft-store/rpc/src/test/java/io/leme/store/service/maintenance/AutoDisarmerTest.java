@@ -3,8 +3,8 @@ package io.leme.store.service.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Result;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.service.OpenGate;

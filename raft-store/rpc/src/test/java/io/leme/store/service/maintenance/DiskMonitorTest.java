@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.store.base.ManualTicker;
-import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Command;
+import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.Result;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.consensus.Health.DiskSpace;

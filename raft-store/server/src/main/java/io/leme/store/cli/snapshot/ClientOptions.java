@@ -3,8 +3,9 @@ package io.leme.store.cli.snapshot;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.EtcdctlFlags;
+import io.leme.common.cli.UsageException;
 import io.leme.store.config.DiscoverySettings.Login;
-import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
 import io.leme.store.config.SocketUrl;
 import io.leme.store.rpc.SnapshotDownload;
@@ -13,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,15 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The members that a command calls, and its credentials, as etcdctl takes them. Each option
-/// overrides its variable `ETCDCTL_NAME`.
+/// The members that a command calls, and its credentials, from [EtcdctlFlags].
 final class ClientOptions {
     private final CommandLine line;
-    private final Map<String, String> environment;
+    private final EtcdctlFlags flags;
 
     ClientOptions(CommandLine line, Map<String, String> environment) {
         this.line = line;
-        this.environment = environment;
+        this.flags = EtcdctlFlags.of(line, environment);
     }
 
     boolean namesEndpoints() {
@@ -36,24 +37,22 @@ final class ClientOptions {
     }
 
     /// At least one. Asks for the password of a user who has none.
-    List<SnapshotDownload.Member> members() throws IOException {
-        Optional<Path> trusted = value("--cacert").map(Path::of);
-        Optional<Path> chain = value("--cert").map(Path::of);
-        Optional<Path> secret = value("--key").map(Path::of);
-        if (chain.isPresent() != secret.isPresent()) {
-            throw new InvalidSettingsException("--cert and --key need each other");
-        }
-        boolean secure = trusted.isPresent() || chain.isPresent();
+    List<SnapshotDownload.Member> members() {
+        Optional<Path> trusted = flags.value("--cacert").map(Path::of);
+        Optional<KeyFiles> own =
+                flags.identity((chain, key) -> new KeyFiles(Path.of(chain), Path.of(key)));
+        boolean secure = trusted.isPresent() || own.isPresent();
         List<URI> urls =
-                Stream.of(endpointList().orElse("127.0.0.1:2379").split(","))
+                Stream.of(endpointList().orElse(EtcdctlFlags.DEFAULT_ENDPOINT).split(","))
                         .filter(text -> !text.isBlank())
                         .map(text -> url(text.strip(), secure))
                         .toList();
         if (urls.isEmpty()) {
-            throw new InvalidSettingsException("--endpoints names no member");
+            throw new UsageException("--endpoints names no member");
         }
-        Optional<Login> account = account();
-        Optional<KeyFiles> own = KeyFiles.of(chain, secret);
+        Optional<Login> account =
+                flags.account(ClientOptions::askForPassword)
+                        .map(each -> new Login(each.user(), each.password()));
         return urls.stream()
                 .map(url -> new SnapshotDownload.Member(url, trusted, own, account))
                 .toList();
@@ -83,63 +82,35 @@ final class ClientOptions {
     private Optional<String> endpointList() {
         return line.isGiven("--endpoints")
                 ? Optional.of(String.join(",", line.all("--endpoints")))
-                : value("--endpoints");
+                : flags.value("--endpoints");
     }
 
     private static URI url(String text, boolean secure) {
         return SocketUrl.endpoint(text, secure)
                 .orElseThrow(() ->
-                        new InvalidSettingsException(
-                                "--endpoints: not [http[s]://]HOST:PORT: " + text));
-    }
-
-    /// With `--password`, a colon belongs to the name, as in etcdctl.
-    private Optional<Login> account() throws IOException {
-        String name = value("--user").orElse("");
-        if (name.isEmpty()) {
-            return Optional.empty();
-        }
-        int colon = name.indexOf(':');
-        // A password in the option --user overrides the variable too.
-        Optional<String> given =
-                line.isGiven("--user") && colon >= 0
-                        ? line.optional("--password")
-                        : value("--password");
-        if (given.isPresent()) {
-            return Optional.of(new Login(name, given.get()));
-        }
-        return Optional.of(
-                colon < 0
-                        ? new Login(name, askForPassword())
-                        : new Login(name.substring(0, colon), name.substring(colon + 1)));
+                        new UsageException("--endpoints: not [http[s]://]HOST:PORT: " + text));
     }
 
     /// Reads no more than one line, because the answer to another question may follow.
-    private static String askForPassword() throws IOException {
-        Optional<Console> terminal =
-                Optional.ofNullable(System.console()).filter(Console::isTerminal);
-        String typed;
-        if (terminal.isPresent()) {
-            typed =
-                    terminal.map(console -> console.readPassword("Password: "))
-                            .map(String::new)
-                            .orElse("");
-        } else {
-            System.err.println("Password, from standard input:");
-            var line = new ByteArrayOutputStream();
+    private static Optional<String> askForPassword() {
+        Console console = System.console();
+        Optional<String> typed =
+                console != null && console.isTerminal()
+                        ? EtcdctlFlags.askOn(console)
+                        : Optional.of(readPasswordLine());
+        return typed.filter(text -> !text.isEmpty());
+    }
+
+    private static String readPasswordLine() {
+        System.err.println("Password, from standard input:");
+        var line = new ByteArrayOutputStream();
+        try {
             for (int next = System.in.read(); next >= 0 && next != '\n'; next = System.in.read()) {
                 line.write(next);
             }
-            typed = line.toString(UTF_8).replace("\r", "");
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the password", e);
         }
-        if (typed.isEmpty()) {
-            throw new InvalidSettingsException(
-                    "--user has no password; give it with --password or ETCDCTL_PASSWORD");
-        }
-        return typed;
-    }
-
-    private Optional<String> value(String flag) {
-        return line.orVariable(flag, "ETCDCTL_", environment);
+        return line.toString(UTF_8).replace("\r", "");
     }
 }

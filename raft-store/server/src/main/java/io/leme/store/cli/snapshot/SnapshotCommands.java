@@ -4,6 +4,7 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
 import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.follow.PromoteCommand;
@@ -13,10 +14,10 @@ import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -46,7 +47,10 @@ public final class SnapshotCommands {
             };
         } catch (InvalidSettingsException invalid) {
             throw new UsageException(invalid.problems());
-        } catch (IOException | UnknownFormatException | StorageException failure) {
+        } catch (IOException
+                | UnknownFormatException
+                | StorageException
+                | UncheckedIOException failure) {
             System.err.println(Printable.message(line.name("leme") + ": " + describe(failure)));
             return 1;
         }
@@ -140,8 +144,9 @@ public final class SnapshotCommands {
         return switch (failure) {
             case NoSuchFileException missing -> missing.getFile() + " does not exist";
             case AccessDeniedException denied -> "no permission for " + denied.getFile();
-            case StorageException storage when storage.getCause() instanceof Exception cause ->
-                    storage.getMessage() + ": " + describe(cause);
+            case StorageException _, UncheckedIOException _
+                    when failure.getCause() instanceof Exception cause ->
+                    failure.getMessage() + ": " + describe(cause);
             default -> String.valueOf(failure.getMessage());
         };
     }

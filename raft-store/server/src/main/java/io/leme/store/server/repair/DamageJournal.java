@@ -2,10 +2,9 @@ package io.leme.store.server.repair;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.DamagedDataException;
 import io.leme.store.base.DamagedDataException.Part;
-import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,7 +46,7 @@ public final class DamageJournal {
         try {
             write(findingFile(damage.part()), List.of(String.valueOf(damage.getMessage())));
             return true;
-        } catch (IOException | StorageException unwritten) {
+        } catch (IOException unwritten) {
             LOG.error("cannot note the damage: {}", unwritten.toString());
             return false;
         }

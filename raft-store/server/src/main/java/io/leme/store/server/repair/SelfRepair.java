@@ -18,6 +18,7 @@ import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,7 +148,7 @@ public final class SelfRepair {
                             copy -> backends.openVerified(copy).close(),
                             new StateDirectory(state)::replaceDamaged);
                     return "with a copy from member " + Long.toHexString(member.id());
-                } catch (IOException | StorageException failure) {
+                } catch (IOException | StorageException | UncheckedIOException failure) {
                     failed.add(member);
                     if (failed.size() >= Math.max(MAX_COPIES, others.size())) {
                         throw new IOException("no copy succeeds: " + failure.getMessage(), failure);
@@ -198,7 +199,7 @@ public final class SelfRepair {
         }
         try (var opened = new Applier(state, RocksBackend::open, ApplyObserver.NONE)) {
             return opened.lineage();
-        } catch (StorageException unreadable) {
+        } catch (StorageException | UncheckedIOException unreadable) {
             LOG.warn("the lineage of the damaged state is unknown: {}", unreadable.getMessage());
             return Lineage.NONE;
         }
@@ -212,7 +213,7 @@ public final class SelfRepair {
             }
             new LogInspection(settings, verifyState()).run();
             return true;
-        } catch (IOException | StorageException damaged) {
+        } catch (IOException | StorageException | UncheckedIOException damaged) {
             return false;
         }
     }

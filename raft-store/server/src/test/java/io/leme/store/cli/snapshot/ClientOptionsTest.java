@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.StoreCommands;
+import io.leme.common.cli.UsageException;
 import io.leme.store.config.DiscoverySettings.Login;
-import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.rpc.SnapshotDownload;
 import java.io.IOException;
 import java.util.List;
@@ -52,7 +52,7 @@ final class ClientOptionsTest {
                 "--cert=a"
             })
     void refusesWhatIsUnusable(String words) {
-        assertThatThrownBy(() -> members(words)).isInstanceOf(InvalidSettingsException.class);
+        assertThatThrownBy(() -> members(words)).isInstanceOf(UsageException.class);
     }
 
     private static List<SnapshotDownload.Member> members(String words) throws IOException {

@@ -2,6 +2,7 @@ package io.leme.store.conformance.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.Eventually;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
@@ -15,7 +16,6 @@ import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.mvcc.ReadView;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.wire.history.HistoryGrpc;
 import io.leme.wire.history.LocateRequest;

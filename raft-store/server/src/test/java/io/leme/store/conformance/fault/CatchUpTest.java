@@ -2,11 +2,11 @@ package io.leme.store.conformance.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
-import io.leme.store.storage.files.DurableFiles;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

@@ -3,6 +3,7 @@ package io.leme.store.conformance.lifecycle;
 import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
@@ -11,7 +12,6 @@ import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.SharedCluster;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.wire.rpc.KVGrpc;
 import java.io.IOException;
 import java.nio.file.Files;

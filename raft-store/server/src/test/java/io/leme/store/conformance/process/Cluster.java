@@ -1,8 +1,8 @@
 package io.leme.store.conformance.process;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.BufferLeaks;
 import io.leme.fixtures.Eventually;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.testbed.cluster.MemberAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,6 +6,7 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Reader;
+import io.leme.store.storage.RowCache;
 import io.leme.store.storage.Table;
 import java.nio.ByteBuffer;
 import java.util.Map;

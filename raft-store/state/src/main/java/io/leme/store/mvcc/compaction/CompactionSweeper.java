@@ -1,5 +1,6 @@
 package io.leme.store.mvcc.compaction;
 
+import io.leme.common.lifecycle.Waiting;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -197,20 +198,6 @@ public final class CompactionSweeper implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        awaitThread();
-    }
-
-    private void awaitThread() {
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.forEndOf(thread);
     }
 }

@@ -21,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /// Version 2 adds the kind 2: a put whose value is in the [ValueTable]. Its row ends with the
 /// length of the value in base 128.
 ///
-/// Version 3 lets the row of the first event of a revision begin with its [RevisionStamp]: the octet 3, the
-/// time and the bytes of history (base-128), and the author with its length. A row of version 1 or
-/// 2 follows. So a stamp costs no row of its own, and is removed with its events.
+/// Version 3 lets the row of the first event of a revision begin with its [RevisionStamp]: the
+/// octet 3, the time and the bytes of history (base-128), and the author with its length. A row of
+/// version 1 or 2 follows. So a stamp costs no row of its own, and is removed with its events.
 public final class EventRow {
     private static final int PUT = 0;
     private static final int DELETE = 1;
@@ -119,7 +119,8 @@ public final class EventRow {
         input.octet();
         long timeMillis = input.varint();
         long historyBytes = input.varint();
-        return new RevisionStamp(revision, timeMillis, new CommandAuthor(input.sized()), historyBytes);
+        return new RevisionStamp(
+                revision, timeMillis, new CommandAuthor(input.sized()), historyBytes);
     }
 
     /// The row without its stamp, in a buffer of its own that shares the bytes.

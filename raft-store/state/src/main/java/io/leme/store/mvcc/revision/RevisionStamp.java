@@ -7,7 +7,8 @@ import io.leme.store.command.CommandAuthor;
 /// @param timeMillis since 1970; never less than that of an earlier revision
 /// @param historyBytes the bytes of history in all stamped revisions up to and including this one,
 ///   whether they are compacted or not. The history between two revisions is the difference.
-public record RevisionStamp(long revision, long timeMillis, CommandAuthor author, long historyBytes) {
+public record RevisionStamp(
+        long revision, long timeMillis, CommandAuthor author, long historyBytes) {
     /// About what the rows of an event take besides one copy of its key and value. Frozen, because
     /// all members must reach the same sums.
     private static final int EVENT_OVERHEAD_BYTES = 64;

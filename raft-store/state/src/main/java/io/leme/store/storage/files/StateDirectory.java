@@ -1,5 +1,6 @@
 package io.leme.store.storage.files;
 
+import io.leme.common.file.DurableFiles;
 import java.nio.file.Files;
 import java.nio.file.Path;
 

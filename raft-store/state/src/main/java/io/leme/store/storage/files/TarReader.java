@@ -2,6 +2,7 @@ package io.leme.store.storage.files;
 
 import static io.leme.common.tar.TarHeader.BLOCK;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tar.TarHeader;
 import java.io.EOFException;
 import java.io.IOException;

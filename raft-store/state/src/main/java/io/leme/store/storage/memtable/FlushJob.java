@@ -8,12 +8,11 @@ import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /// Writes an immutable memtable to the engine, sorted and in one batch, and tells the caches of the
 /// engine what has changed.
-///
-/// @param generation of the engine after the batch, for [PointLookupCache]
-record FlushJob(MemTable rows, long generation) {
+record FlushJob(MemTable rows) {
     /// @param gaps by the numbers of the tables
     void run(Backend engine, PointLookupCache cache, List<GapCache> gaps) {
         Map<Table, SortedRun> runs = new EnumMap<>(Table.class);
@@ -21,15 +20,16 @@ record FlushJob(MemTable rows, long generation) {
             runs.put(table, rows.sortedIndex(table).all());
         }
         Batch batch = engine.newLargeBatch(rows.bytes());
-        runs.forEach((table, run) -> add(table, run, batch, cache));
+        runs.forEach((table, run) -> add(table, run, batch));
         engine.write(batch);
+        cache.advance(Objects.requireNonNull(runs.get(Table.LIVE)));
         try (Snapshot after = engine.snapshot()) {
             runs.forEach(
                     (table, run) -> gaps.get(table.number()).drained(run, after.withSkipLimit()));
         }
     }
 
-    private void add(Table table, SortedRun run, Batch batch, PointLookupCache cache) {
+    private void add(Table table, SortedRun run, Batch batch) {
         for (int place = 0; place < run.size(); place++) {
             int row = run.row(place);
             ByteBuffer value = rows.value(row);
@@ -37,9 +37,6 @@ record FlushJob(MemTable rows, long generation) {
                 batch.delete(table, rows.key(row));
             } else {
                 batch.put(table, rows.keyBuffer(row), value);
-            }
-            if (table == Table.LIVE) {
-                cache.changed(rows.key(row), generation);
             }
         }
     }

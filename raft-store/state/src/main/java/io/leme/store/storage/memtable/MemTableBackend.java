@@ -1,5 +1,6 @@
 package io.leme.store.storage.memtable;
 
+import io.leme.common.lifecycle.Waiting;
 import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
@@ -78,7 +79,8 @@ public final class MemTableBackend implements Backend {
         this.engine = engine;
         this.maxBytes = maxBytes;
         this.afterDrain = afterDrain;
-        this.cache = new PointLookupCache(StoreBudget.ofHeap().cacheBytes());
+        this.cache =
+                new PointLookupCache(Math.min(32L << 20, StoreBudget.ofHeap().cacheBytes() / 2));
         this.latest =
                 new SuperVersion(
                         newMemTable(), null, engine.snapshot(), drainedMemTables, cache, gaps);
@@ -221,7 +223,7 @@ public final class MemTableBackend implements Backend {
             drainToEngine().write(batch);
             createdMemTables++;
             gaps.forEach(GapCache::clear);
-            cache.allChanged(drainedMemTables + 1);
+            cache.advanceAll();
             finishDrain();
         } finally {
             lock.unlock();
@@ -258,7 +260,7 @@ public final class MemTableBackend implements Backend {
             MemTable rows = awaitImmutable();
             while (rows != null) {
                 // The latest SuperVersion holds a reference to the rows meanwhile.
-                new FlushJob(rows, drainedMemTables + 1).run(engine, cache, gaps);
+                new FlushJob(rows).run(engine, cache, gaps);
                 finishDrain();
                 afterDrain.run();
                 rows = awaitImmutable();
@@ -425,7 +427,7 @@ public final class MemTableBackend implements Backend {
         } finally {
             lock.unlock();
         }
-        awaitThread();
+        Waiting.forEndOf(thread);
         releaseLatest();
         engine.close();
     }
@@ -437,20 +439,6 @@ public final class MemTableBackend implements Backend {
             latest.release();
         } finally {
             lock.unlock();
-        }
-    }
-
-    private void awaitThread() {
-        boolean interrupted = false;
-        while (thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (InterruptedException e) {
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
         }
     }
 

@@ -81,17 +81,8 @@ final class SuperVersion {
     }
 
     private @Nullable Bytes readEngineInMemory(Table table, Bytes key) {
-        if (table != Table.LIVE) {
-            return engineSnapshot.inMemory().get(table, key);
-        }
-        PointLookupCache.Entry cached = cache.get(key, generation);
-        if (cached == null) {
-            cached =
-                    new PointLookupCache.Entry(
-                            key, engineSnapshot.inMemory().get(table, key), generation);
-            cache.add(cached);
-        }
-        return cached.row();
+        Reader engine = engineSnapshot.inMemory();
+        return table == Table.LIVE ? cache.get(key, engine, generation) : engine.get(table, key);
     }
 
     /// Reads a row as of the time when the active memtable had `rowCount` rows.

@@ -1,5 +1,6 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.Ticker;
 import io.leme.store.storage.Backend;
@@ -13,7 +14,6 @@ import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.VerificationProgress;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.ColumnFamilies.Family;
 import java.io.IOException;
 import java.nio.file.Path;

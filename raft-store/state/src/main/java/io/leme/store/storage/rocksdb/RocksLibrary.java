@@ -1,8 +1,9 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.rocksdb.NativeLibraryLoader;
@@ -63,7 +64,7 @@ final class RocksLibrary {
     private static void delete(Path directory) {
         try {
             DurableFiles.deleteTree(directory);
-        } catch (StorageException inUse) {
+        } catch (UncheckedIOException inUse) {
             // NFS keeps a file while it is in use.
             LOG.debug("{} is left as it is", directory, inUse);
         }

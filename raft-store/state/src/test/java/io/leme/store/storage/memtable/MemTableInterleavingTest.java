@@ -7,6 +7,7 @@ import io.leme.store.base.Bytes;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.HeapBackend;
+import io.leme.store.storage.RowCache;
 import io.leme.store.storage.Snapshot;
 import io.leme.store.storage.Table;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class MemTableInterleavingTest {
                 // byte arrays.
                 .ignoringMethods(
                         MemTable.class, "<init>", "store", "value", "isDeletion", "keyLength")
-                .ignoringMethods(PointLookupCache.class, "<init>")
+                .ignoring(RowCache.class)
                 .observing(SortedIndex.class)
                 .stop(Rows::close)
                 .check(Rows::check);

@@ -1,4 +1,4 @@
-package io.leme.store.mvcc.cache;
+package io.leme.store.storage;
 
 import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// its oldest row. So keys with equal hashes evict only each other.
 ///
 /// Not thread-safe.
-final class RowCache {
+public final class RowCache {
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.nativeOrder());
 
@@ -68,7 +68,7 @@ final class RowCache {
 
     /// Uses up to `maxBytes` for rows, in chunks of one mebibyte, and an eighth of that for the
     /// table. Caches nothing if `maxBytes` is less than one chunk.
-    RowCache(long maxBytes) {
+    public RowCache(long maxBytes) {
         this(Math.toIntExact(maxBytes / CHUNK_BYTES), CHUNK_BYTES);
     }
 
@@ -83,7 +83,7 @@ final class RowCache {
     }
 
     /// The cached row of `key`, valid until the cache changes, or null.
-    @Nullable ByteBuffer get(Bytes key) {
+    public @Nullable ByteBuffer get(Bytes key) {
         int slot = find(key);
         if (slot < 0) {
             return null;
@@ -97,7 +97,7 @@ final class RowCache {
 
     /// Caches `row` for `key` and replaces the previous row. A row that does not fit into a chunk
     /// is not cached.
-    void put(Bytes key, ByteSource row) {
+    public void put(Bytes key, ByteSource row) {
         int needed = sizeFor(key, row);
         if (needed > chunkBytes || chunks.length == 0) {
             remove(key);
@@ -122,7 +122,7 @@ final class RowCache {
         slots[target] = slotOf(hash, position);
     }
 
-    void remove(Bytes key) {
+    public void remove(Bytes key) {
         int slot = find(key);
         if (slot >= 0) {
             slots[slot] = EMPTY;
@@ -130,7 +130,11 @@ final class RowCache {
         }
     }
 
-    void clear() {
+    public boolean isEmpty() {
+        return used == 0;
+    }
+
+    public void clear() {
         Arrays.fill(chunks, null);
         slots = new long[Math.min(slots.length, INITIAL_BUCKETS * SLOTS_PER_BUCKET)];
         used = 0;

@@ -1,4 +1,4 @@
-package io.leme.gateway.outbound;
+package io.leme.common.protobuf;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
@@ -20,8 +20,13 @@ public record RawProtobuf(UnknownFieldSet fields) {
 
     /// Empty if the field is absent.
     public ByteString bytes(int number) {
-        List<ByteString> values = fields.getField(number).getLengthDelimitedList();
+        List<ByteString> values = all(number);
         return values.isEmpty() ? ByteString.EMPTY : values.getLast();
+    }
+
+    /// The elements of a repeated field of bytes, texts or messages.
+    public List<ByteString> all(int number) {
+        return fields.getField(number).getLengthDelimitedList();
     }
 
     public String text(int number) {
@@ -36,8 +41,8 @@ public record RawProtobuf(UnknownFieldSet fields) {
     /// A field of the type `map<string, bytes>`.
     public SortedMap<String, ByteString> map(int number) throws IOException {
         SortedMap<String, ByteString> map = new TreeMap<>();
-        for (ByteString each : fields.getField(number).getLengthDelimitedList()) {
-            var entry = new RawProtobuf(UnknownFieldSet.parseFrom(each));
+        for (ByteString each : all(number)) {
+            var entry = parse(each.toByteArray());
             map.put(entry.text(ENTRY_KEY), entry.bytes(ENTRY_VALUE));
         }
         return map;

@@ -1,4 +1,4 @@
-package io.leme.store.mvcc.cache;
+package io.leme.store.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;

@@ -1,9 +1,9 @@
-package io.leme.store.storage.files;
+package io.leme.common.file;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.store.storage.StorageException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -15,7 +15,8 @@ class DurableFilesTest {
     @EnabledOnOs(OS.LINUX)
     void aDirectoryMayBeMountedOnAFileSystemThatRefusesSyncs() {
         Path parent = Path.of("/proc/sys");
-        assertThatThrownBy(() -> DurableFiles.sync(parent)).isInstanceOf(StorageException.class);
+        assertThatThrownBy(() -> DurableFiles.sync(parent))
+                .isInstanceOf(UncheckedIOException.class);
 
         assertThatCode(() -> DurableFiles.createDirectories(parent.resolve("kernel")))
                 .doesNotThrowAnyException();
