@@ -23,4 +23,10 @@ public record ResourceList(
     public ResourceList {
         items = List.copyOf(items);
     }
+
+    /// A list without further pages.
+    public static ResourceList whole(ResourceDefinition of, long version, List<ApiObject> items) {
+        return new ResourceList(
+                of.kind().groupVersion(), of.listKind(), version, "", OptionalLong.empty(), items);
+    }
 }

@@ -1,7 +1,7 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.launcher.flag.UpDataDirectory;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.IdentityFiles;
 
 /// The options with which `curl -K FILE` reaches both APIs of `leme up` as the administrator.
@@ -17,7 +17,7 @@ final class CurlConfig {
         // In this option, a colon would begin a password.
         String certificate =
                 user.certificate().toString().replace("\\", "\\\\").replace(":", "\\:");
-        AtomicFiles.writePublic(
+        DurableFiles.writePublic(
                 data.curlConfig(),
                 """
                 cacert = %s

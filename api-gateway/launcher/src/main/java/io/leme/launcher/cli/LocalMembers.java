@@ -1,10 +1,10 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.PortCheck;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.store.storage.files.LogDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -100,8 +100,8 @@ final class LocalMembers implements AutoCloseable {
         List<Integer> peerPorts = savedPorts(settings.data());
         if (peerPorts.isEmpty()) {
             peerPorts = ports(LOOPBACK, settings.peerPort(), count);
-            AtomicFiles.createFolder(folder);
-            AtomicFiles.writePublic(
+            DurableFiles.createPrivate(folder);
+            DurableFiles.writePublic(
                     folder.resolve(PEER_PORTS),
                     peerPorts.stream().map(port -> port + "\n").collect(Collectors.joining()));
         }

@@ -2,7 +2,7 @@ package io.leme.launcher.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.leme.machinery.workqueue.Backoff;
+import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /// this process, so it ends with this one, also after SIGKILL.
 final class MemberProcess {
     private static final Logger LOG = LoggerFactory.getLogger(MemberProcess.class);
-    private static final Backoff PAUSES =
-            new Backoff(Duration.ofSeconds(5), Duration.ofSeconds(80));
+    private static final ExponentialBackoff PAUSES =
+            new ExponentialBackoff(Duration.ofSeconds(5), Duration.ofSeconds(80));
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
     private static final long MAX_LOG_BYTES = 16 << 20;
 

@@ -8,6 +8,7 @@ import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.client.maintenance.Maintenance;
 import io.leme.client.maintenance.MemberStatus;
+import io.leme.common.file.DurableFiles;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpDataDirectory;
@@ -16,7 +17,6 @@ import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.ClusterStore;
 import io.leme.launcher.machine.PeerPorts;
 import io.leme.launcher.machine.RoundBackoff;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.server.RestoreRecord;
 import java.io.IOException;
@@ -222,8 +222,8 @@ final class SplitGuard {
                 """
                         .formatted(
                                 problem, Instant.ofEpochMilli(rival.epochMillis()), superseded());
-        AtomicFiles.createFolder(data.cluster());
-        AtomicFiles.writePublic(superseded(), idLine() + message);
+        DurableFiles.createPrivate(data.cluster());
+        DurableFiles.writePublic(superseded(), idLine() + message);
         return message;
     }
 

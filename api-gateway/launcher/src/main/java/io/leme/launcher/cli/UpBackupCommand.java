@@ -3,10 +3,10 @@ package io.leme.launcher.cli;
 import io.leme.client.LemeClient;
 import io.leme.client.error.StoreException;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.file.DurableFiles;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.ClusterStore;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.PkiException;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
@@ -15,10 +15,10 @@ import io.leme.store.offline.WorkDirectory;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.StorageException;
-import io.leme.store.storage.files.DurableFiles;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -49,8 +49,8 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
         try {
             List<String> urls = List.of(UpEndpoints.read(data).store().split(","));
             if (Files.notExists(keyFile) && line.isOn("--create-key")) {
-                AtomicFiles.writeSecret(keyFile, ArchiveKeys.generate(new SecureRandom()));
-                AtomicFiles.syncFolder(keyFile.toAbsolutePath().resolveSibling(""));
+                DurableFiles.writeSecret(keyFile, ArchiveKeys.generate(new SecureRandom()));
+                DurableFiles.sync(keyFile.toAbsolutePath().resolveSibling(""));
                 errors.println("Created " + keyFile + ". Keep a copy apart from the backups.");
             } else if (Files.notExists(keyFile)) {
                 throw new IOException(keyFile + " does not exist; --create-key generates a key");
@@ -60,7 +60,7 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
                 throw new IOException(file + " is a directory or the key; name another file");
             }
             save(new BackupFile(ArchiveKeys.read(keyFile)), data, currentMember(data, urls), file);
-        } catch (IOException | StorageException failure) {
+        } catch (IOException | StorageException | UncheckedIOException failure) {
             throw new IOException(SnapshotCommands.describe(failure), failure);
         }
     }

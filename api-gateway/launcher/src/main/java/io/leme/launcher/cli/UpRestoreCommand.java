@@ -1,12 +1,12 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.UpBackup;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.DirectoryLock;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import io.leme.store.archive.restore.ArchiveReader;
@@ -15,10 +15,10 @@ import io.leme.store.server.BackupImport;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
-import io.leme.store.storage.files.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,7 +54,10 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                 requireEmpty(data);
             }
             restoreOrUndo(line, backup, data, existed);
-        } catch (IOException | StorageException | UnknownFormatException failure) {
+        } catch (IOException
+                | StorageException
+                | UncheckedIOException
+                | UnknownFormatException failure) {
             throw new IOException(SnapshotCommands.describe(failure), failure);
         }
         out.printf(
@@ -88,8 +91,8 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
             requireEmpty(data);
             try {
                 clear(data);
-                AtomicFiles.createFolder(marker);
-                AtomicFiles.syncFolder(data.root());
+                DurableFiles.createPrivate(marker);
+                DurableFiles.sync(data.root());
                 restore(line, backup, data);
                 DurableFiles.syncTree(data.keys());
             } catch (IOException | RuntimeException failure) {
@@ -101,13 +104,13 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                 throw failure;
             }
             DurableFiles.deleteTree(marker);
-            AtomicFiles.syncFolder(data.root());
+            DurableFiles.sync(data.root());
         }
     }
 
     private static void clear(UpDataDirectory data) {
         WRITTEN.forEach(name -> DurableFiles.deleteTree(data.root().resolve(name)));
-        AtomicFiles.syncFolder(data.root());
+        DurableFiles.sync(data.root());
         DurableFiles.deleteTree(data.root().resolve(MARKER));
     }
 

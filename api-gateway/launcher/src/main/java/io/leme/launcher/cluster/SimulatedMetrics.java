@@ -11,12 +11,10 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.simulation.node.UsageMetrics;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /// A resource of `metrics.k8s.io`, whose objects are computed for each request. Like those of
@@ -71,22 +69,15 @@ record SimulatedMetrics(ResourceDefinition definition, Source source) implements
 
     @Override
     public ResourceList list(String namespace, ListOptions options) {
-        for (FieldRequirement each : options.fieldSelector().requirements()) {
-            if (!List.of(NAME, "metadata.namespace").contains(each.field())) {
-                throw ApiErrors.badRequest("field label not supported: " + each.field());
-            }
-        }
+        options.fieldSelector().requireOnly(NAME, "metadata.namespace");
         Predicate<NamespacedName> wanted =
                 key ->
                         options.fieldSelector()
                                 .matches(
                                         field -> field.equals(NAME) ? key.name() : key.namespace());
-        return new ResourceList(
-                definition.kind().groupVersion(),
-                definition.listKind(),
+        return ResourceList.whole(
+                definition,
                 VERSION,
-                "",
-                OptionalLong.empty(),
                 source.select(namespace, options.labelSelector(), wanted).stream()
                         .map(object -> ApiObject.own(object, VERSION))
                         .toList());

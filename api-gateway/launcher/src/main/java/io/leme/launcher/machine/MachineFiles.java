@@ -3,9 +3,9 @@ package io.leme.launcher.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.leme.common.digest.Digests;
+import io.leme.common.file.DurableFiles;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
-import io.leme.machinery.pki.AtomicFiles;
 import io.leme.machinery.pki.ClusterKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ public record MachineFiles(UpDataDirectory data) {
     /// Stores the files of settings under their digests, so that none changes while it is in force.
     SavedFlags stage(SharedSettings.Content settings) {
         Path folder = data.cluster().resolve(SETTINGS_FILES);
-        AtomicFiles.createFolder(folder);
+        DurableFiles.createPrivate(folder);
         Map<String, String> paths = new TreeMap<>();
         settings.files()
                 .forEach((flag, content) -> {
@@ -85,8 +85,8 @@ public record MachineFiles(UpDataDirectory data) {
                                             + "-"
                                             + Digests.sha256Hex(content).substring(0, 16));
                     if (Files.notExists(file)) {
-                        AtomicFiles.writeSecret(file, content);
-                        AtomicFiles.syncFolder(folder);
+                        DurableFiles.writeSecret(file, content);
+                        DurableFiles.sync(folder);
                     }
                     paths.put(flag, data.root().relativize(file).toString());
                 });
@@ -178,14 +178,14 @@ public record MachineFiles(UpDataDirectory data) {
     SavedFlags inherit(BackupManifest cluster) throws IOException {
         install(cluster.keys());
         if (!cluster.encryption().isEmpty()) {
-            AtomicFiles.writeSecret(data.encryption(), cluster.encryption());
-            AtomicFiles.syncFolder(data.keys());
+            DurableFiles.writeSecret(data.encryption(), cluster.encryption());
+            DurableFiles.sync(data.keys());
         }
         Map<String, String> paths = new TreeMap<>();
         cluster.files()
                 .forEach((flag, content) -> {
                     String name = "inherited" + flag.substring(1).replaceAll("[^a-z0-9]", "-");
-                    AtomicFiles.writeSecret(data.cluster().resolve(name), content);
+                    DurableFiles.writeSecret(data.cluster().resolve(name), content);
                     paths.put(
                             flag, data.root().relativize(data.cluster().resolve(name)).toString());
                 });
@@ -220,14 +220,14 @@ public record MachineFiles(UpDataDirectory data) {
     }
 
     private void write(String name, String text) {
-        AtomicFiles.createFolder(data.cluster());
-        AtomicFiles.writeSecret(data.cluster().resolve(name), text);
-        AtomicFiles.syncFolder(data.cluster());
-        AtomicFiles.syncFolder(data.root());
+        DurableFiles.createPrivate(data.cluster());
+        DurableFiles.writeSecret(data.cluster().resolve(name), text);
+        DurableFiles.sync(data.cluster());
+        DurableFiles.sync(data.root());
     }
 
     private void delete(String name) throws IOException {
         Files.deleteIfExists(data.cluster().resolve(name));
-        AtomicFiles.syncFolder(data.cluster());
+        DurableFiles.sync(data.cluster());
     }
 }

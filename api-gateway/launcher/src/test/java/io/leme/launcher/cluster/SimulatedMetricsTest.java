@@ -11,6 +11,7 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.ResourceVersionMatch;
 import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.node.SimulatedNodes;
 import io.leme.simulation.node.UsageMetrics;
@@ -29,7 +30,14 @@ class SimulatedMetricsTest extends ClusterFixture {
             resources = SimulatedMetrics.resources(new UsageMetrics(context));
             serve(resources);
             SimulatedNodes.register(
-                    context, new SimulationSettings(2, Duration.ZERO, 1, Optional.empty()));
+                    context,
+                    new SimulationSettings(
+                            2,
+                            Duration.ZERO,
+                            1,
+                            Optional.empty(),
+                            false,
+                            NetworkSettings.STANDARD));
         });
     }
 

@@ -3,6 +3,7 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
 import java.util.Optional;
@@ -15,11 +16,32 @@ class SimulationOptionsTest {
     void nothingIsSimulatedUnlessNodesAreAskedFor() {
         assertThat(cluster()).isEmpty();
         assertThat(cluster("--nodes=0"))
-                .contains(new SimulationSettings(0, Duration.ZERO, 1, Optional.empty()));
+                .contains(
+                        new SimulationSettings(
+                                0,
+                                Duration.ZERO,
+                                1,
+                                Optional.empty(),
+                                false,
+                                NetworkSettings.STANDARD));
         assertThat(cluster("--nodes", "3", "--pod-start-delay=1.5s", "--time-scale=60"))
-                .contains(new SimulationSettings(3, Duration.ofMillis(1500), 60, Optional.empty()));
+                .contains(
+                        new SimulationSettings(
+                                3,
+                                Duration.ofMillis(1500),
+                                60,
+                                Optional.empty(),
+                                false,
+                                NetworkSettings.STANDARD));
         assertThat(cluster("--nodes=1", "--strict-simulation"))
-                .contains(new SimulationSettings(1, Duration.ZERO, 1, Optional.empty(), true));
+                .contains(
+                        new SimulationSettings(
+                                1,
+                                Duration.ZERO,
+                                1,
+                                Optional.empty(),
+                                true,
+                                NetworkSettings.STANDARD));
     }
 
     @ParameterizedTest

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.plugin.LimitedResources;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.GatewayWrites;
@@ -57,7 +58,12 @@ class ResourceQuotaControllerTest {
                 EngineFixture.builtInCatalog(
                         keys::objectStore,
                         NOW,
-                        new ResourceQuotaAdmission(lookup, lookup, keeper::recount, fences::key)));
+                        new ResourceQuotaAdmission(
+                                lookup,
+                                lookup,
+                                keeper::recount,
+                                fences::key,
+                                LimitedResources.NONE)));
         new SystemObjectsBootstrap(catalog.get()).run();
     }
 

@@ -83,7 +83,8 @@ class CustomKindsTest extends EngineFixture {
 
     @Test
     void whatWaitsForItsDependentsIsLetGoInANewStoredVersionToo() {
-        try (GarbageCollector collector = GarbageCollector.start(catalog, _ -> false);
+        try (GarbageCollector collector =
+                        GarbageCollector.start(catalog, _ -> false, _ -> _ -> false);
                 CustomResourceDefinitionController _ =
                         serveCustomKinds(all -> {
                             collector.follow(all);

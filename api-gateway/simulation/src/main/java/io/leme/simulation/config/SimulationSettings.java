@@ -26,22 +26,6 @@ public record SimulationSettings(
     /// A week in a second.
     public static final long MAX_TIME_SCALE = 604_800;
 
-    /// Settings that are not strict, with the standard network.
-    public SimulationSettings(
-            int nodes, Duration podStartDelay, long timeScale, Optional<IdentityFiles> signer) {
-        this(nodes, podStartDelay, timeScale, signer, false);
-    }
-
-    /// Settings with the standard network.
-    public SimulationSettings(
-            int nodes,
-            Duration podStartDelay,
-            long timeScale,
-            Optional<IdentityFiles> signer,
-            boolean strict) {
-        this(nodes, podStartDelay, timeScale, signer, strict, NetworkSettings.STANDARD);
-    }
-
     public SimulationSettings withSigner(IdentityFiles authority) {
         return new SimulationSettings(
                 nodes, podStartDelay, timeScale, Optional.of(authority), strict, network);

@@ -9,6 +9,7 @@ import io.leme.controllers.endpoint.EndpointsController;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.node.SimulatedNodes;
 import java.io.IOException;
@@ -44,7 +45,14 @@ abstract class ProxyFixture extends ClusterFixture implements PodServers {
     final void startPods() {
         run(context -> {
             SimulatedNodes.register(
-                    context, new SimulationSettings(1, Duration.ZERO, 1, Optional.empty()));
+                    context,
+                    new SimulationSettings(
+                            1,
+                            Duration.ZERO,
+                            1,
+                            Optional.empty(),
+                            false,
+                            NetworkSettings.STANDARD));
             EndpointSliceController.register(context);
             EndpointsController.register(context);
             EndpointMirroringController.register(context);

@@ -13,6 +13,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
@@ -148,7 +149,13 @@ class AssumedObjectsTest extends SimulatedNodeFixture {
         run(context ->
                 SimulatedNodes.register(
                         context,
-                        new SimulationSettings(2, Duration.ZERO, 1, Optional.empty(), true)));
+                        new SimulationSettings(
+                                2,
+                                Duration.ZERO,
+                                1,
+                                Optional.empty(),
+                                true,
+                                NetworkSettings.STANDARD)));
 
         assertThat(reader("serving")).isEqualTo(WAITING);
     }

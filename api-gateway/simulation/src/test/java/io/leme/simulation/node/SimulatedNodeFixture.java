@@ -9,6 +9,7 @@ import io.leme.controllers.ClusterFixture;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import java.time.Duration;
 import java.util.List;
@@ -34,7 +35,9 @@ abstract class SimulatedNodeFixture extends ClusterFixture {
 
     final void restart(int nodes, Duration startDelay) {
         stopNodes();
-        var settings = new SimulationSettings(nodes, startDelay, 1, Optional.empty());
+        var settings =
+                new SimulationSettings(
+                        nodes, startDelay, 1, Optional.empty(), false, NetworkSettings.STANDARD);
         running = run(context -> SimulatedNodes.register(context, settings));
     }
 

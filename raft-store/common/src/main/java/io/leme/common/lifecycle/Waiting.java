@@ -22,8 +22,11 @@ public final class Waiting {
     public static void forEndOf(Thread thread) {
         boolean interrupted = false;
         while (thread.isAlive()) {
-            unlessInterrupted(thread::join);
-            interrupted |= Thread.interrupted();
+            try {
+                thread.join();
+            } catch (InterruptedException _) {
+                interrupted = true;
+            }
         }
         if (interrupted) {
             Thread.currentThread().interrupt();

@@ -58,14 +58,6 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     /// @param recount schedules the recalculation of a namespace
     /// @param fenceKey of a namespace
-    public ResourceQuotaAdmission(
-            ObjectLookup objects,
-            StatusEditor statuses,
-            Consumer<String> recount,
-            UnaryOperator<String> fenceKey) {
-        this(objects, statuses, recount, fenceKey, LimitedResources.NONE);
-    }
-
     /// @param limits what needs a quota
     public ResourceQuotaAdmission(
             ObjectLookup objects,

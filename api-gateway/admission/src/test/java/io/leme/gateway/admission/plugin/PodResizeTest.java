@@ -21,7 +21,8 @@ class PodResizeTest extends AdmissionFixture {
     void makePod() {
         use(
                 new LimitRanger(lookup),
-                new ResourceQuotaAdmission(lookup, lookup, _ -> {}, _ -> "/fence"));
+                new ResourceQuotaAdmission(
+                        lookup, lookup, _ -> {}, _ -> "/fence", LimitedResources.NONE));
         create(find("pods"), POD.formatted("1"));
     }
 

@@ -32,7 +32,9 @@ class QuotaEvasionTest extends PluginFixture {
     @BeforeEach
     void enablePlugins() {
         enable(new LimitRanger(lookup));
-        enable(new ResourceQuotaAdmission(lookup, lookup, _ -> {}, _ -> "/fence"));
+        enable(
+                new ResourceQuotaAdmission(
+                        lookup, lookup, _ -> {}, _ -> "/fence", LimitedResources.NONE));
     }
 
     @ParameterizedTest
@@ -224,7 +226,9 @@ class QuotaEvasionTest extends PluginFixture {
         var request =
                 AdmissionRequests.of(
                         User.GATEWAY, events, "Event", name("default", "e"), null, tree("{}"));
-        var plugin = new ResourceQuotaAdmission(lookup, lookup, _ -> {}, _ -> "/fence");
+        var plugin =
+                new ResourceQuotaAdmission(
+                        lookup, lookup, _ -> {}, _ -> "/fence", LimitedResources.NONE);
 
         plugin.reserve(request);
 

@@ -37,6 +37,15 @@ public record FieldSelector(List<FieldRequirement> requirements) {
         return requirements.isEmpty();
     }
 
+    /// @throws ApiException BadRequest if a requirement has another field
+    public void requireOnly(String... supported) {
+        for (FieldRequirement each : requirements) {
+            if (!List.of(supported).contains(each.field())) {
+                throw ApiErrors.badRequest("field label not supported: " + each.field());
+            }
+        }
+    }
+
     /// The value that the selector requires for `field`; empty if there is no such requirement.
     public Optional<String> requiredValue(String field) {
         return requirements.stream()

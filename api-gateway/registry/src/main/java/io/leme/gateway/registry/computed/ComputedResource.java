@@ -18,7 +18,6 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -60,13 +59,7 @@ public final class ComputedResource implements Resource {
 
     @Override
     public ResourceList list(String namespace, ListOptions options) {
-        return new ResourceList(
-                definition.kind().groupVersion(),
-                definition.listKind(),
-                VERSION,
-                "",
-                OptionalLong.empty(),
-                selected(options));
+        return ResourceList.whole(definition, VERSION, selected(options));
     }
 
     @Override
@@ -87,19 +80,13 @@ public final class ComputedResource implements Resource {
 
     private List<ApiObject> selected(ListOptions options) {
         FieldSelector fields = options.fieldSelector();
-        fields.requirements().forEach(each -> requireSelectable(each.field()));
+        fields.requireOnly("metadata.name", "metadata.namespace");
         return objects.get().stream()
                 .map(each -> ApiObject.own(each, VERSION))
                 .filter(each ->
                         options.labelSelector().matches(each::label)
                                 && fields.matches(field -> text(each.tree(), field)))
                 .toList();
-    }
-
-    private static void requireSelectable(String field) {
-        if (!field.equals("metadata.name") && !field.equals("metadata.namespace")) {
-            throw ApiErrors.badRequest("field label not supported: " + field);
-        }
     }
 
     private String text(ObjectNode object, String field) {

@@ -23,14 +23,12 @@ import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
-import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -85,17 +83,10 @@ public final class MemoryResource<S> implements Resource {
 
     @Override
     public synchronized ResourceList list(String namespace, ListOptions options) {
-        for (FieldRequirement each : options.fieldSelector().requirements()) {
-            if (!each.field().equals(NAME)) {
-                throw ApiErrors.badRequest("field label not supported: " + each.field());
-            }
-        }
-        return new ResourceList(
-                definition.kind().groupVersion(),
-                definition.listKind(),
+        options.fieldSelector().requireOnly(NAME);
+        return ResourceList.whole(
+                definition,
                 version,
-                "",
-                OptionalLong.empty(),
                 objects.values().stream()
                         .map(Held::shown)
                         .filter(each -> options.labelSelector().matches(each::label))

@@ -73,12 +73,6 @@ public final class GarbageCollector implements AutoCloseable {
     ///
     /// @param hasUnreadable whether a namespace, or the cluster for an empty one, has a value that
     ///   can't be read
-    public static GarbageCollector start(ResourceCatalog catalog, Predicate<String> hasUnreadable) {
-        return start(catalog, hasUnreadable, _ -> _ -> false);
-    }
-
-    /// Starts a collector that does not search each kind for the dependents of an owner.
-    ///
     /// @param emptyIn finds, by a live read, resources that have no object in a namespace
     public static GarbageCollector start(
             ResourceCatalog catalog,

@@ -176,7 +176,9 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
         delete(configMaps, map("owner", "", ""), policy);
         var looks = new AtomicInteger();
 
-        try (var _ = GarbageCollector.start(catalog, _ -> looks.incrementAndGet() > 0)) {
+        try (var _ =
+                GarbageCollector.start(
+                        catalog, _ -> looks.incrementAndGet() > 0, _ -> _ -> false)) {
             eventually(() -> looks.get() > 2 || left(configMaps).isEmpty());
         }
 
@@ -190,7 +192,9 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
 
         try (var _ =
                 GarbageCollector.start(
-                        new ResourceCatalog(List.of(configMaps, lagging)), _ -> false)) {
+                        new ResourceCatalog(List.of(configMaps, lagging)),
+                        _ -> false,
+                        _ -> _ -> false)) {
             awaitInitialLists();
             create(
                     secrets,
@@ -223,7 +227,7 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
         Resource unreachable = () -> definition;
         var partial = new ResourceCatalog(List.of(configMaps, secrets, unreachable));
 
-        try (var _ = GarbageCollector.start(partial, _ -> false)) {
+        try (var _ = GarbageCollector.start(partial, _ -> false, _ -> _ -> false)) {
             eventually(() -> left(configMaps).isEmpty());
         }
     }
@@ -248,7 +252,9 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
 
         try (var collector =
                 GarbageCollector.start(
-                        new ResourceCatalog(List.of(configMaps, services)), _ -> false)) {
+                        new ResourceCatalog(List.of(configMaps, services)),
+                        _ -> false,
+                        _ -> _ -> false)) {
             awaitInitialLists();
             collector.follow(catalog);
             awaitInitialLists();
@@ -299,7 +305,7 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
     }
 
     private GarbageCollector start() {
-        return GarbageCollector.start(admitted, _ -> false);
+        return GarbageCollector.start(admitted, _ -> false, _ -> _ -> false);
     }
 
     /// No owner is released before them.

@@ -59,7 +59,8 @@ class GarbageCollectorTest {
         create(CONFIG_MAPS, "ConfigMap", "orphaning", "");
         delete("orphaning", PropagationPolicy.ORPHAN);
 
-        try (GarbageCollector _ = GarbageCollector.start(withDeadWebhook(), _ -> false)) {
+        try (GarbageCollector _ =
+                GarbageCollector.start(withDeadWebhook(), _ -> false, _ -> _ -> false)) {
             eventually(() -> names(CONFIG_MAPS).equals(List.of("kept")));
         }
 
@@ -98,7 +99,8 @@ class GarbageCollectorTest {
                     return asked.get() < 2;
                 };
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog, healsAtSecondLook)) {
+        try (GarbageCollector _ =
+                GarbageCollector.start(catalog, healsAtSecondLook, _ -> _ -> false)) {
             eventually(() -> !names(CONFIG_MAPS).contains("owner"));
         }
 
@@ -115,7 +117,7 @@ class GarbageCollectorTest {
         createIn("kube-public", CONFIG_MAPS, "ConfigMap", "abroad", owner);
         createIn("", VOLUMES, "PersistentVolume", "unknown", GONE);
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
+        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false, _ -> _ -> false)) {
             eventually(() -> !names(CONFIG_MAPS).contains("abroad"));
         }
 
@@ -130,7 +132,7 @@ class GarbageCollectorTest {
         IntStream.range(0, length).forEach(i -> create(CONFIG_MAPS, "ConfigMap", "m" + i, ""));
         IntStream.range(0, length).forEach(i -> addBlockedOwner("m" + i, "m" + (i + 1) % length));
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
+        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false, _ -> _ -> false)) {
             delete("m0", PropagationPolicy.FOREGROUND);
             eventually(() -> names(CONFIG_MAPS).isEmpty());
         }
@@ -144,7 +146,7 @@ class GarbageCollectorTest {
         addBlockedOwner("shared", "goes");
         addBlockedOwner("shared", "stays");
 
-        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false)) {
+        try (GarbageCollector _ = GarbageCollector.start(catalog, _ -> false, _ -> _ -> false)) {
             delete("goes", PropagationPolicy.FOREGROUND);
             eventually(() -> names(CONFIG_MAPS).equals(List.of("shared", "stays")));
         }
@@ -185,7 +187,7 @@ class GarbageCollectorTest {
                     worker.complete(Thread.currentThread());
                 };
 
-        collector.complete(GarbageCollector.start(catalog, _ -> false));
+        collector.complete(GarbageCollector.start(catalog, _ -> false, _ -> _ -> false));
         worker.get().join();
 
         assertThat(attempts).as("at most one for each worker").doesNotHaveDuplicates();
@@ -223,7 +225,7 @@ class GarbageCollectorTest {
                 };
         var seen = new ResourceCatalog(List.of(catalog.find(CONFIG_MAPS).orElseThrow(), lagging));
 
-        try (GarbageCollector _ = GarbageCollector.start(seen, _ -> false)) {
+        try (GarbageCollector _ = GarbageCollector.start(seen, _ -> false, _ -> _ -> false)) {
             eventually(() -> searches.get() > 1 || names(CONFIG_MAPS).isEmpty());
         }
 

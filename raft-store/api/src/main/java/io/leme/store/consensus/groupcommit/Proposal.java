@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// A command on its way through [GroupCommit], and the future of its caller.
 final class Proposal extends Write<Result> implements StageRecorder {
     private final Command command;
-    private final Author author;
+    private final CommandAuthor author;
     private final Executor executor;
     private final Lock lock;
     private @Nullable InFlightEntry entry;

@@ -135,7 +135,7 @@ class GroupCommitTest {
     @Test
     void timeAndAuthorAreWrittenOnlyWhenTheStateHasStamps() {
         useAllRules();
-        Author author = Author.ofStoreUser("root");
+        CommandAuthor author = CommandAuthor.ofStoreUser("root");
 
         var _ = proposals.propose(put("a"), author);
         timeMillis = 1_000;

@@ -1,8 +1,8 @@
 package io.leme.store.consensus.groupcommit;
 
 import io.leme.store.base.DelayedExecutor;
-import io.leme.store.command.Author;
 import io.leme.store.command.Command;
+import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.Result;
 import io.leme.store.command.codec.EnvelopeCodec;
@@ -54,7 +54,7 @@ final class SimulatedStore {
                 () -> {
                     var _ =
                             called.commit
-                                    .propose(command, Author.NONE, call)
+                                    .propose(command, CommandAuthor.NONE, call)
                                     .thenRun(() -> time.after(CLIENT_DELAY_NANOS, answered));
                 };
         time.after(CLIENT_DELAY_NANOS, () -> called.processor.run(CALL_NANOS, propose));

@@ -1,7 +1,7 @@
 package io.leme.store.ratis.peer;
 
 import io.leme.store.base.DelayedExecutor;
-import io.leme.store.consensus.Leadership;
+import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.Lineage;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.PeerCounters;

@@ -98,7 +98,7 @@ public final class ProtobufEventEncoder implements EventEncoder {
         }
     }
 
-    private static void writeNumber(int field, long number, CodedOutputStream output)
+    public static void writeNumber(int field, long number, CodedOutputStream output)
             throws IOException {
         if (number != 0) {
             output.writeInt64(field, number);
@@ -113,24 +113,25 @@ public final class ProtobufEventEncoder implements EventEncoder {
     }
 
     private static int keyValueSize(VersionedKeyValue kv) {
-        return bytesSize(kv.key())
+        return bytesSize(kv.key().length())
                 + numberSize(kv.createRevision())
                 + numberSize(kv.modRevision())
                 + numberSize(kv.version())
-                + bytesSize(kv.value())
+                + bytesSize(kv.value().length())
                 + numberSize(kv.lease());
     }
 
-    private static int bytesSize(Bytes bytes) {
-        return bytes.isEmpty() ? 0 : fieldSize(bytes.length());
+    /// Empty fields are not encoded.
+    public static int bytesSize(int length) {
+        return length == 0 ? 0 : fieldSize(length);
     }
 
     /// Each tag takes one byte, because all field numbers are below 16.
-    private static int fieldSize(int length) {
+    public static int fieldSize(int length) {
         return 1 + CodedOutputStream.computeUInt32SizeNoTag(length) + length;
     }
 
-    private static int numberSize(long number) {
+    public static int numberSize(long number) {
         return number == 0 ? 0 : 1 + CodedOutputStream.computeInt64SizeNoTag(number);
     }
 }

@@ -1,5 +1,10 @@
 package io.leme.store.rpc.kv;
 
+import static io.leme.store.rpc.convert.ProtobufEventEncoder.bytesSize;
+import static io.leme.store.rpc.convert.ProtobufEventEncoder.fieldSize;
+import static io.leme.store.rpc.convert.ProtobufEventEncoder.numberSize;
+import static io.leme.store.rpc.convert.ProtobufEventEncoder.writeNumber;
+
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import io.leme.store.base.Bytes;
@@ -23,26 +28,23 @@ abstract class KeyValueEncoder implements KeySink {
             long version,
             long lease) {
         int bytes =
-                sizeOfBytes(KeyValue.KEY_FIELD_NUMBER, key.length())
-                        + sizeOfBytes(KeyValue.VALUE_FIELD_NUMBER, value.remaining())
-                        + sizeOfNumber(KeyValue.CREATE_REVISION_FIELD_NUMBER, createRevision)
-                        + sizeOfNumber(KeyValue.MOD_REVISION_FIELD_NUMBER, modRevision)
-                        + sizeOfNumber(KeyValue.VERSION_FIELD_NUMBER, version)
-                        + sizeOfNumber(KeyValue.LEASE_FIELD_NUMBER, lease);
-        int fieldBytes =
-                CodedOutputStream.computeTagSize(RangeResponse.KVS_FIELD_NUMBER)
-                        + CodedOutputStream.computeUInt32SizeNoTag(bytes)
-                        + bytes;
+                bytesSize(key.length())
+                        + bytesSize(value.remaining())
+                        + numberSize(createRevision)
+                        + numberSize(modRevision)
+                        + numberSize(version)
+                        + numberSize(lease);
+
         try {
-            CodedOutputStream output = outputFor(fieldBytes);
+            CodedOutputStream output = outputFor(fieldSize(bytes));
             output.writeTag(RangeResponse.KVS_FIELD_NUMBER, WireFormat.WIRETYPE_LENGTH_DELIMITED);
             output.writeUInt32NoTag(bytes);
             write(output, KeyValue.KEY_FIELD_NUMBER, ByteBuffer.wrap(key.unsafeArray()));
-            write(output, KeyValue.CREATE_REVISION_FIELD_NUMBER, createRevision);
-            write(output, KeyValue.MOD_REVISION_FIELD_NUMBER, modRevision);
-            write(output, KeyValue.VERSION_FIELD_NUMBER, version);
+            writeNumber(KeyValue.CREATE_REVISION_FIELD_NUMBER, createRevision, output);
+            writeNumber(KeyValue.MOD_REVISION_FIELD_NUMBER, modRevision, output);
+            writeNumber(KeyValue.VERSION_FIELD_NUMBER, version, output);
             write(output, KeyValue.VALUE_FIELD_NUMBER, value);
-            write(output, KeyValue.LEASE_FIELD_NUMBER, lease);
+            writeNumber(KeyValue.LEASE_FIELD_NUMBER, lease, output);
         } catch (IOException unwritable) {
             throw new UncheckedIOException(unwritable);
         }
@@ -51,31 +53,12 @@ abstract class KeyValueEncoder implements KeySink {
     /// The output for the next key, which takes `bytes`.
     abstract CodedOutputStream outputFor(int bytes);
 
-    /// Empty fields are not encoded.
-    private static int sizeOfBytes(int field, int length) {
-        return length == 0
-                ? 0
-                : CodedOutputStream.computeTagSize(field)
-                        + CodedOutputStream.computeUInt32SizeNoTag(length)
-                        + length;
-    }
-
-    private static int sizeOfNumber(int field, long number) {
-        return number == 0 ? 0 : CodedOutputStream.computeInt64Size(field, number);
-    }
-
     private static void write(CodedOutputStream output, int field, ByteBuffer bytes)
             throws IOException {
         if (bytes.hasRemaining()) {
             output.writeTag(field, WireFormat.WIRETYPE_LENGTH_DELIMITED);
             output.writeUInt32NoTag(bytes.remaining());
             output.write(bytes);
-        }
-    }
-
-    private static void write(CodedOutputStream output, int field, long number) throws IOException {
-        if (number != 0) {
-            output.writeInt64(field, number);
         }
     }
 }
