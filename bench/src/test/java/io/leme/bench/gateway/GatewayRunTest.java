@@ -31,7 +31,7 @@ class GatewayRunTest {
             """
             gateway --connections=2 --pods=20 --watchers=3 --watched-writes=20 --rounds=1
             --warm-up=0 --ramp=50ms --duration=1500ms --large-pods=5 --patch-watchers=2
-            --custom-objects=3\s\
+            --custom-objects=3\
             """;
 
     @TempDir private Path directory;
@@ -143,7 +143,7 @@ class GatewayRunTest {
 
     private GatewayRun newRun(String flags) {
         return new GatewayRun(
-                BenchLines.of(SMALL + flags, directory), new ResultCollector(_ -> {}));
+                BenchLines.of(SMALL + " " + flags, directory), new ResultCollector(_ -> {}));
     }
 
     private ServerSource own() {

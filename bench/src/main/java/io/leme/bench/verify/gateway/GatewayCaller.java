@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 /// Sends the requests of one user to one gateway.
 ///
 /// Thread-safe.
+@SuppressWarnings("JdkObsolete") // The HTTP client's thread appends while a caller reads.
 final class GatewayCaller {
     static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/namespaces/";
     static final String ADMINISTRATOR = "administrator";
@@ -164,8 +165,7 @@ final class GatewayCaller {
     /// Creates a binding that has the name of the role.
     void grantToTenant(String namespace, String kind, String role)
             throws IOException, InterruptedException {
-        String grant =
-                "'roleRef':{'kind':'%s','name':'%s'},'subjects':[{'kind':'User','name':'%s'}]";
-        create(RBAC + namespace + "/rolebindings", role, grant.formatted(kind, role, TENANT));
+        String grant = "'roleRef':{'kind':'%s','name':'%s'},'subjects':[{'kind':'User','name':'%s'}]".formatted(kind, role, TENANT);
+create(RBAC + namespace + "/rolebindings", role, grant);
     }
 }

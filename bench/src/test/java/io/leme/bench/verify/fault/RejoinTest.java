@@ -253,7 +253,6 @@ class RejoinTest {
     }
 
     private Connections connect(int count) {
-
         return Connections.open(cluster.target(), count);
     }
 

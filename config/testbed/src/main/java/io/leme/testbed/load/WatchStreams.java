@@ -177,6 +177,8 @@ public final class WatchStreams implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        channels.forEach(Channel::close);
+        for (Channel channel : channels) {
+            var _ = channel.close();
+        }
     }
 }

@@ -254,7 +254,7 @@ final class WriteScheduler<W extends Write<?>> {
     /// @param maxAwaited the most writes for which the next batch may wait
     void completed(Batch<W> batch, int maxAwaited) {
         long nowNanos = ticker.nanos();
-        flightNanos = average(flightNanos, nowNanos - batch.leftNanos());
+        flightNanos = average(flightNanos, (double) (nowNanos - batch.leftNanos()));
 
         // If many wait again after a gathered batch, they come at their own pace, and each further
         // wait
@@ -274,7 +274,7 @@ final class WriteScheduler<W extends Write<?>> {
     }
 
     /// Limits the effect of an outlier, such as a flight of seconds during an election.
-    private static double average(double average, long nanos) {
+    private static double average(double average, double nanos) {
         return average == 0 ? nanos : average + WEIGHT * (Math.min(nanos, 4 * average) - average);
     }
 
@@ -286,7 +286,7 @@ final class WriteScheduler<W extends Write<?>> {
 
     /// Called after each sync of the log, on its thread and without the lock.
     void synced(long nanos) {
-        syncNanos = average(syncNanos, nanos);
+        syncNanos = average(syncNanos, (double) nanos);
     }
 
     /// As [LaneQueue#applied].
