@@ -102,7 +102,7 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
             case APPLY -> {
                 ApiCaller client = closer.add(session.connectWithGzip());
                 ApiLoad applies = session.applies(client, line.number("--custom-objects"), closer);
-                yield largeWrites(title, session, applies, new WatcherGroup());
+                yield largeWrites(title, session, applies, new NamespaceWatchers());
             }
         };
     }
@@ -110,7 +110,7 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
     /// The warm-up renews leases, which use all code of a request, so that the JVMs compile it.
     private void createPods(LoadSession session, boolean measured) throws InterruptedException {
         results.report("warm-up");
-        warmUp(session.load("lease"), new WatcherGroup(), "--warm-up");
+        warmUp(session.load("lease"), new NamespaceWatchers(), "--warm-up");
         results.report("create: %,d pods".formatted(line.number("--pods")));
         FixedCountRun creates = session.load("create").times(line.number("--pods"));
         if (measured) {
@@ -154,7 +154,7 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         var latencies = new Recorder(MAX_NANOS, 3);
         Consumer<ObjectHead> timer = event -> latencies.recordValue(BenchNamespace.ageNanos(event));
         int count = line.number("--watchers");
-        try (var watchers = WatcherGroup.open(session, list, count, timer)) {
+        try (var watchers = NamespaceWatchers.open(session, list, count, timer)) {
             var meter = new ResourceMeter(session.server());
             var events = new AtomicLong();
             Meter all = counting(meter.with(latencies::reset, () -> {}), watchers::changes, events);
@@ -182,13 +182,15 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         DeploymentPods pods = session.deploy(client, line.number("--large-pods"), bytes, closer);
         pods.startAll(client);
         var list = OutgoingRequest.protobufGet(pods.collection());
-        var watchers = WatcherGroup.open(session, list, line.number("--patch-watchers"), _ -> {});
+        var watchers =
+                NamespaceWatchers.open(session, list, line.number("--patch-watchers"), _ -> {});
         return largeWrites("patch", session, pods.probes(client), closer.add(watchers));
     }
 
     /// The CPU time includes the requests in flight at the end, and the events that watchers
     /// receive after it. A server that lets its watchers fall behind would otherwise seem cheaper.
-    private Turn largeWrites(String title, LoadSession session, ApiLoad load, WatcherGroup watchers)
+    private Turn largeWrites(
+            String title, LoadSession session, ApiLoad load, NamespaceWatchers watchers)
             throws InterruptedException {
         results.report(title + ": warm-up of " + session.name());
         warmUp(load, watchers, "--warm-up");
@@ -209,7 +211,7 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         };
     }
 
-    private void warmUp(ApiLoad load, WatcherGroup watchers, String flag)
+    private void warmUp(ApiLoad load, NamespaceWatchers watchers, String flag)
             throws InterruptedException {
         if (seconds(flag) > 0) {
             results.addFailures("warm-up", driveUntilIdle(load, watchers, flag));
@@ -217,7 +219,7 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
     }
 
     /// @param flag has the length of the load
-    private Measurement driveUntilIdle(ApiLoad load, WatcherGroup watchers, String flag)
+    private Measurement driveUntilIdle(ApiLoad load, NamespaceWatchers watchers, String flag)
             throws InterruptedException {
         Measurement measured = load.drive(line.seconds(flag));
         return watchers.awaitChanges(load.successes()).map(measured::withFailure).orElse(measured);

@@ -82,7 +82,7 @@ record GatewayTraining(LoadSession session, ApiCaller client, int divisor) {
     private void patchStatuses(DeploymentPods pods) throws IOException, InterruptedException {
         pods.startAll(client);
         var list = OutgoingRequest.protobufGet(pods.collection());
-        try (var watchers = WatcherGroup.open(session, list, PROTOBUF_WATCHERS, _ -> {});
+        try (var watchers = NamespaceWatchers.open(session, list, PROTOBUF_WATCHERS, _ -> {});
                 ApiCaller jsonWatcher = session.connect(1)) {
             jsonWatcher.send(0, OutgoingRequest.get(pods.collection() + "?watch=true"), 0, _ -> {});
             pods.probes(client).times(count(STATUS_PATCHES)).require("patches");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class WatcherGroupTest {
     private static final ObjectHead EVENT = new ObjectHead("MODIFIED", "a", "", "11", "");
 
-    private final WatcherGroup group = new WatcherGroup();
+    private final NamespaceWatchers group = new NamespaceWatchers();
     private final ApiWatch.Listener first = group.add(_ -> {});
     private final ApiWatch.Listener second = group.add(_ -> {});
 

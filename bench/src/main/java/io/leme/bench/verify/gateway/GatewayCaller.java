@@ -165,7 +165,9 @@ final class GatewayCaller {
     /// Creates a binding that has the name of the role.
     void grantToTenant(String namespace, String kind, String role)
             throws IOException, InterruptedException {
-        String grant = "'roleRef':{'kind':'%s','name':'%s'},'subjects':[{'kind':'User','name':'%s'}]".formatted(kind, role, TENANT);
-create(RBAC + namespace + "/rolebindings", role, grant);
+        String grant =
+                "'roleRef':{'kind':'%s','name':'%s'},'subjects':[{'kind':'User','name':'%s'}]"
+                        .formatted(kind, role, TENANT);
+        create(RBAC + namespace + "/rolebindings", role, grant);
     }
 }

@@ -28,7 +28,7 @@ final class SchedulingGainsTest {
     private static final Callers NOBODY = new Callers(0, 0, 0);
 
     @SuppressWarnings("ImmutableEnumChecker") // Its fields are records of numbers.
-private enum Load {
+    private enum Load {
         ONE_CALLER(new Hardware(2 * MILLI, MILLI), new Callers(1, 1000, 0), NOBODY),
         FEW_CALLERS(new Hardware(MILLI / 2, 2 * MILLI), new Callers(24, 1000, 0), NOBODY),
         DISTANT(new Hardware(40 * MILLI, MILLI), new Callers(20, 3000, 20 * MILLI), NOBODY),

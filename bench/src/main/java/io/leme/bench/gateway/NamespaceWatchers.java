@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /// Watchers of one collection, each on a connection of its own, that count their events.
-final class WatcherGroup implements AutoCloseable {
+final class NamespaceWatchers implements AutoCloseable {
     private static final int WATCHERS_PER_SAMPLED_ONE = 10;
     private static final Duration MAX_STALL = Duration.ofSeconds(20);
 
@@ -29,10 +29,10 @@ final class WatcherGroup implements AutoCloseable {
     /// @param count may be 0
     /// @param sampled receives the events of one watcher in ten, because looking into every event
     ///   would cost this process more than sending them costs the gateway
-    static WatcherGroup open(
+    static NamespaceWatchers open(
             LoadSession session, OutgoingRequest list, int count, Consumer<ObjectHead> sampled)
             throws IOException, InterruptedException {
-        var group = new WatcherGroup();
+        var group = new NamespaceWatchers();
         if (count > 0) {
             long version = session.namespace().caller().version(list.path());
             ApiCaller caller = group.closer.add(session.connect(count));
