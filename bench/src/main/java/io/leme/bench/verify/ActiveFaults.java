@@ -1,8 +1,8 @@
 package io.leme.bench.verify;
 
 import io.leme.bench.verify.RoundReport.FaultSpan;
-import io.leme.testbed.fault.Fault;
-import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.fault.AppliedFault;
+import io.leme.testbed.fault.NamedFault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,7 +15,7 @@ public final class ActiveFaults {
     private final RoundContext round;
     private final List<ActiveFault> active = new ArrayList<>();
 
-    record ActiveFault(String kind, Fault fault, long fromNanos) {
+    record ActiveFault(String kind, AppliedFault fault, long fromNanos) {
         @Override
         public String toString() {
             return kind + " of " + fault.target();
@@ -28,10 +28,10 @@ public final class ActiveFaults {
 
     /// @param least before which it can't end
     /// @return its description; empty if the other faults leave no target for it
-    public Optional<String> begin(FaultType type, Duration least, RandomGenerator random)
+    public Optional<String> begin(NamedFault type, Duration least, RandomGenerator random)
             throws IOException, InterruptedException {
         long from = System.nanoTime();
-        Optional<Fault> fault = type.injector().begin(random);
+        Optional<AppliedFault> fault = type.injector().begin(random);
         fault.ifPresent(its -> active.add(new ActiveFault(type.name(), its.lasting(least), from)));
         return fault.map(_ -> active.getLast().toString());
     }

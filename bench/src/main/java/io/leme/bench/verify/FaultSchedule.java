@@ -2,7 +2,7 @@ package io.leme.bench.verify;
 
 import io.leme.bench.verify.ActiveFaults.ActiveFault;
 import io.leme.machinery.clock.WaitLimit;
-import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.fault.NamedFault;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Polling.Condition;
 import java.io.IOException;
@@ -40,13 +40,13 @@ public final class FaultSchedule {
     /// A change of members needs a quorum several times, and starts a member.
     private static final int BOUNDS_FOR_BACKGROUND_WORK = 3;
 
-    private final List<FaultType> types;
+    private final List<NamedFault> types;
     private final SystemUnderFaults system;
     private final RoundContext round;
     private final RandomGenerator random;
     private final ActiveFaults active;
-    private final List<FaultType> deck = new ArrayList<>();
-    private final Set<FaultType> begun = new HashSet<>();
+    private final List<NamedFault> deck = new ArrayList<>();
+    private final Set<NamedFault> begun = new HashSet<>();
 
     /// What the schedule has to know of the servers and their clients.
     public interface SystemUnderFaults {
@@ -63,7 +63,7 @@ public final class FaultSchedule {
         }
     }
 
-    public FaultSchedule(List<FaultType> types, SystemUnderFaults system, RoundContext round) {
+    public FaultSchedule(List<NamedFault> types, SystemUnderFaults system, RoundContext round) {
         this.types = List.copyOf(types);
         this.system = system;
         this.round = round;

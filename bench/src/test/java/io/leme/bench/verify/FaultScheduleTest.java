@@ -6,8 +6,8 @@ import io.leme.bench.verify.FaultSchedule.SystemUnderFaults;
 import io.leme.bench.verify.RoundReport.FaultSpan;
 import io.leme.bench.verify.RoundReport.GuaranteeViolation;
 import io.leme.testbed.cluster.LocalServer;
-import io.leme.testbed.fault.Fault;
-import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.fault.AppliedFault;
+import io.leme.testbed.fault.NamedFault;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -105,13 +105,14 @@ class FaultScheduleTest {
     }
 
     private RoundReport run(Duration duration, boolean everyKind) throws Exception {
-        FaultType.Injector counted =
+        NamedFault.Injector counted =
                 _ -> {
                     system.faults++;
                     system.hadFault = true;
-                    return Optional.of(Fault.of("m1", () -> system.faults--));
+                    return Optional.of(AppliedFault.of("m1", () -> system.faults--));
                 };
-        List<FaultType> types = List.of(new FaultType("a", counted), new FaultType("b", counted));
+        List<NamedFault> types =
+                List.of(new NamedFault("a", counted), new NamedFault("b", counted));
         var round =
                 new RoundContext(new RoundPlan(1, duration, 1, BOUND, directory), system::servers);
         new FaultSchedule(types, system, round).run(duration, everyKind);

@@ -141,7 +141,6 @@ public final class EgressSelectorFile {
         tls.self.requireValid();
         var authorities = bundle.map(PemFiles::reloadedCertificates);
         var identity = new IdentityFiles(certificate.orElseThrow(), key.orElseThrow()).reloaded();
-
         return () ->
                 new DialOptions(
                         Optional.of(authorities.map(ReloadedFile::latest).orElse(List.of())),

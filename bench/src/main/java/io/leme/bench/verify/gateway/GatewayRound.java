@@ -22,8 +22,8 @@ import io.leme.testbed.cluster.LocalServer;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.ClientFaults;
 import io.leme.testbed.fault.FaultKind;
-import io.leme.testbed.fault.FaultType;
 import io.leme.testbed.fault.GatewayFaultKind;
+import io.leme.testbed.fault.NamedFault;
 import io.leme.testbed.fault.StoreFaults;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Target;
@@ -117,7 +117,7 @@ public record GatewayRound(
         BooleanSupplier due =
                 () -> faults.allowService() && gateways.stream().anyMatch(GatewayRound::canServe);
         var traffic = new GatewayTraffic(callers, objects, namespaces, due);
-        List<FaultType> types = new ArrayList<>(faults.types(memberFaults));
+        List<NamedFault> types = new ArrayList<>(faults.types(memberFaults));
         types.addAll(ClientFaults.ofGateways(gateways, gatewayFaults, LONG_CUT));
         new FaultSchedule(types, traffic, round).run(round.plan().duration(), false);
         for (FaultyGateway each : gateways) {

@@ -66,8 +66,9 @@ record ListWatchCheck(RecordedHistory history, ObjectRevisions<ConfigMapState> r
             if (seen.equals(next)) {
                 next = due.hasNext() ? due.next() : null;
             } else if (!seen.type().equals("BOOKMARK") || !skipsNothing) {
-                String text = "is followed by %s after version %d, where %s is due";
-                return Optional.of(text.formatted(seen, reached, next));
+                return Optional.of(
+                        "is followed by %s after version %d, where %s is due"
+                                .formatted(seen, reached, next));
             }
             reached = version;
         }

@@ -6,8 +6,8 @@ import static io.leme.testbed.fault.FileDamage.MISSING;
 
 import com.google.protobuf.ByteString;
 import io.leme.testbed.cluster.LocalMember;
-import io.leme.testbed.fault.Fault;
-import io.leme.testbed.fault.Faults;
+import io.leme.testbed.fault.AppliedFault;
+import io.leme.testbed.fault.FaultCatalogue;
 import io.leme.testbed.fault.FileDamage;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Polling;
@@ -34,22 +34,23 @@ record CellFaults(MatrixServers servers) {
 
     /// A prepared fault.
     interface Trigger {
-        Fault begin(LocalMember victim) throws IOException, InterruptedException;
+        AppliedFault begin(LocalMember victim) throws IOException, InterruptedException;
     }
 
     /// Writes the data that the fault needs.
     Trigger prepare(MatrixFault fault) throws IOException, InterruptedException {
         return switch (fault) {
             case KILL -> this::kill;
-            case PAUSE -> Faults::pause;
-            case SLOW_SYNC -> victim -> Faults.delaySyncs(victim, SLOW_SYNC);
-            case HUNG_SYNC -> victim -> Faults.delaySyncs(victim, Faults.HANG);
+            case PAUSE -> FaultCatalogue::pause;
+            case SLOW_SYNC -> victim -> FaultCatalogue.delaySyncs(victim, SLOW_SYNC);
+            case HUNG_SYNC -> victim -> FaultCatalogue.delaySyncs(victim, FaultCatalogue.HANG);
             case HUNG_READ -> hangReads();
-            case IO_ERROR -> victim -> Faults.failSyncs(victim, false);
+            case IO_ERROR -> victim -> FaultCatalogue.failSyncs(victim, false);
             case FULL_DISK -> this::fillDisk;
-            case BLOCKED_INBOUND -> victim -> Faults.cut(victim, servers.cluster().inbound(victim));
+            case BLOCKED_INBOUND ->
+                    victim -> FaultCatalogue.cut(victim, servers.cluster().inbound(victim));
             case BLOCKED_OUTBOUND ->
-                    victim -> Faults.cut(victim, servers.cluster().outbound(victim));
+                    victim -> FaultCatalogue.cut(victim, servers.cluster().outbound(victim));
             case FLIPPED_LOG -> damage(FLIPPED, FileSort.LOG);
             case CUT_LOG -> damage(CUT, FileSort.LOG);
             case MISSING_LOG -> damage(MISSING, FileSort.LOG);
@@ -67,16 +68,16 @@ record CellFaults(MatrixServers servers) {
 
     /// The victim returns after a purge. etcd replicates from memory, so only the copy of the state
     /// shows its purge.
-    private Fault kill(LocalMember victim) throws IOException {
+    private AppliedFault kill(LocalMember victim) throws IOException {
         StatusResponse last =
                 victim.call(MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance())
                         .value()
                         .orElseThrow(() -> new IOException(victim + " has no status"));
         var _ = victim.tryClaim();
-        Fault killed = Faults.kill(victim);
+        AppliedFault killed = FaultCatalogue.kill(victim);
         int logged = victim.process().logText().length();
         var purged = new AtomicBoolean();
-        return Fault.of(victim, () -> purged.set(purgeWithout(victim, last)))
+        return AppliedFault.of(victim, () -> purged.set(purgeWithout(victim, last)))
                 .followedBy(killed.remedy())
                 .followedBy(victim::release)
                 .shownBy(
@@ -135,15 +136,15 @@ record CellFaults(MatrixServers servers) {
                 .setValue(randomValue(LARGE_VALUE_BYTES));
         txn.addSuccessBuilder().getRequestPutBuilder().setKey(keys);
         return victim -> {
-            Fault fault = Faults.hangReads(victim);
+            AppliedFault fault = FaultCatalogue.hangReads(victim);
             var _ = beside(victim).call(KVGrpc.getTxnMethod(), txn.build());
             return fault;
         };
     }
 
     /// Large values use up what the victim has allocated in advance, until it complains.
-    private Fault fillDisk(LocalMember victim) throws IOException {
-        Fault full = Faults.fillDisk(victim, 0);
+    private AppliedFault fillDisk(LocalMember victim) throws IOException {
+        AppliedFault full = FaultCatalogue.fillDisk(victim, 0);
         return full.keptUpBy(() -> {
             if (!full.evidence().getAsBoolean()) {
                 var _ = beside(victim).put("filler", randomValue(LARGE_VALUE_BYTES));
@@ -165,7 +166,7 @@ record CellFaults(MatrixServers servers) {
                 servers.put(victim, key, value);
                 servers.put(victim, "filler", ByteString.EMPTY);
             }
-            return Faults.damage(victim, () -> sort.damage(victim, kind, value));
+            return FaultCatalogue.damage(victim, () -> sort.damage(victim, kind, value));
         };
     }
 

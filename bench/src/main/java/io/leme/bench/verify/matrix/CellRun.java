@@ -2,7 +2,7 @@ package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
 import io.leme.testbed.cluster.LocalMember;
-import io.leme.testbed.fault.Fault;
+import io.leme.testbed.fault.AppliedFault;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.PutResponse;
 import java.io.IOException;
@@ -28,7 +28,7 @@ final class CellRun {
     private final MatrixServers servers;
     private final LocalMember victim;
     private final CellClients clients;
-    private final Fault fault;
+    private final AppliedFault fault;
     private final long beganNanos;
     private long aliveNanos = System.nanoTime();
     private int restarts;

@@ -2,11 +2,11 @@ package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.Startup;
@@ -55,7 +55,7 @@ final class MatrixServers implements AutoCloseable {
                         ? plan.store().with("--snapshot-catchup-entries=" + SNAPSHOT_COUNT / 2)
                         : plan.store();
         var settings =
-                new ClusterSettings(
+                new LocalClusterSettings(
                         store,
                         3,
                         Network.FAULTY,

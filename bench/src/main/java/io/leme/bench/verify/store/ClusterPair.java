@@ -1,8 +1,8 @@
 package io.leme.bench.verify.store;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.StoreLinks;
@@ -24,7 +24,7 @@ final class ClusterPair {
 
     private final Closer closer;
     private final Path directory;
-    private final ClusterSettings second;
+    private final LocalClusterSettings second;
     private volatile Side source;
     private volatile Side follower;
     private volatile Side serving;
@@ -44,7 +44,8 @@ final class ClusterPair {
     /// Starts the source `a` and the standby `b`, and returns when both serve.
     ///
     /// @param closer gets all clusters and links
-    ClusterPair(ClusterSettings first, ClusterSettings second, Path directory, Closer closer)
+    ClusterPair(
+            LocalClusterSettings first, LocalClusterSettings second, Path directory, Closer closer)
             throws IOException, InterruptedException {
         this.closer = closer;
         this.directory = directory;
@@ -54,7 +55,7 @@ final class ClusterPair {
         serving = follower;
     }
 
-    private Side start(ClusterSettings settings, String name)
+    private Side start(LocalClusterSettings settings, String name)
             throws IOException, InterruptedException {
         LocalCluster cluster = closer.add(LocalCluster.start(settings, directory, name));
         StoreLinks links = closer.add(new StoreLinks(cluster.clientUrls()));

@@ -8,9 +8,9 @@ import io.leme.bench.verify.RoundPlan;
 import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.recording.RecordedHistory;
 import io.leme.bench.verify.recording.Recording;
-import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
@@ -44,7 +44,7 @@ public record StoreRound(
             throws IOException, InterruptedException {
         var election = Duration.ofMillis(RoundContext.any(ELECTION_MILLIS, plan.random()));
         int snapshotCount = RoundContext.any(SNAPSHOT_COUNTS, plan.random());
-        ClusterSettings settings = settings(plan.seed(), election, snapshotCount);
+        LocalClusterSettings settings = settings(plan.seed(), election, snapshotCount);
         String title = settings.size() == 1 ? "1 member" : settings.size() + " members";
         Duration share = plan.duration().dividedBy(RESTORED_SHARE_DIVISOR);
         Duration restored = kinds.contains(FaultKind.SNAPSHOT) ? share : Duration.ZERO;
@@ -74,8 +74,8 @@ public record StoreRound(
     /// Those of a cluster with the disks and clocks that the faults need.
     ///
     /// @param turn selects the size
-    ClusterSettings settings(long turn, Duration electionTimeout, int snapshotCount) {
-        return new ClusterSettings(
+    LocalClusterSettings settings(long turn, Duration electionTimeout, int snapshotCount) {
+        return new LocalClusterSettings(
                 store,
                 sizes.get(Math.floorMod(turn, sizes.size())),
                 Network.FAULTY,

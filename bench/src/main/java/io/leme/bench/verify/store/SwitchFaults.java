@@ -5,7 +5,7 @@ import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.store.PromoteRun.Stage;
 import io.leme.testbed.fault.ClientFaults;
 import io.leme.testbed.fault.FaultKind;
-import io.leme.testbed.fault.FaultType;
+import io.leme.testbed.fault.NamedFault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class SwitchFaults {
     private final List<Planned> planned = new ArrayList<>();
     private final List<Begun> begun = new ArrayList<>();
 
-    private record Planned(Stage stage, FaultType type) {}
+    private record Planned(Stage stage, NamedFault type) {}
 
     record Begun(String fault, Stage stage) {}
 
@@ -51,7 +51,7 @@ final class SwitchFaults {
         this.random = random;
         var ofSource = new HashSet<>(kinds);
         ofSource.removeIf(kind -> kind == FaultKind.CLOCK_JUMP && pair.source().isEtcd());
-        var places = new ArrayList<List<FaultType>>();
+        var places = new ArrayList<List<NamedFault>>();
         places.add(named("source-", pair.source().faults().types(ofSource)));
         places.add(named("follower-", pair.follower().faults().types(kinds)));
         places.add(named("link-", ClientFaults.ofStandby(pair.source().links(), kinds)));
@@ -61,9 +61,9 @@ final class SwitchFaults {
         }
     }
 
-    private static List<FaultType> named(String prefix, List<FaultType> types) {
+    private static List<NamedFault> named(String prefix, List<NamedFault> types) {
         return types.stream()
-                .map(its -> new FaultType(prefix + its.name(), its.injector()))
+                .map(its -> new NamedFault(prefix + its.name(), its.injector()))
                 .toList();
     }
 

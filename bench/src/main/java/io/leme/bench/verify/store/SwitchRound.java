@@ -7,7 +7,7 @@ import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.common.lifecycle.Closer;
 import io.leme.machinery.clock.WaitLimit;
-import io.leme.testbed.cluster.ClusterSettings;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.ServerProgram;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,8 +40,8 @@ public record SwitchRound(
     public List<RoundReport> run(RoundPlan plan, Consumer<String> progress)
             throws IOException, InterruptedException {
         var counts = new SwitchCounts();
-        ClusterSettings source = cluster(plan.seed()).with(first);
-        ClusterSettings standby = cluster(plan.seed() / leme.sizes().size());
+        LocalClusterSettings source = cluster(plan.seed()).with(first);
+        LocalClusterSettings standby = cluster(plan.seed() / leme.sizes().size());
         try (var closer = new Closer()) {
             var pair = new ClusterPair(source, standby, plan.directory(), closer);
             RoundContext round = closer.add(new RoundContext(plan, pair::members));
@@ -65,7 +65,7 @@ public record SwitchRound(
         }
     }
 
-    private ClusterSettings cluster(long turn) {
+    private LocalClusterSettings cluster(long turn) {
         return leme.settings(turn, ELECTION_TIMEOUT, SNAPSHOT_COUNT);
     }
 }

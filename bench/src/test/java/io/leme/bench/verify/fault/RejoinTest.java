@@ -22,11 +22,11 @@ import io.leme.store.storage.Backend;
 import io.leme.store.storage.StateFormat;
 import io.leme.store.storage.files.StateDirectory;
 import io.leme.store.storage.rocksdb.RocksBackend;
-import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Connections;
@@ -86,7 +86,7 @@ class RejoinTest {
         var program = ServerProgram.lemeOf(SourceTree.path("leme"), List.of());
         cluster =
                 LocalCluster.found(
-                        ClusterSettings.plain(program, 3, Network.FAULTY),
+                        LocalClusterSettings.plain(program, 3, Network.FAULTY),
                         logs,
                         "m",
                         this::startFilled);

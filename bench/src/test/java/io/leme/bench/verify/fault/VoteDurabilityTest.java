@@ -6,10 +6,10 @@ import io.leme.bench.ShortLivedJvm;
 import io.leme.fixtures.Programs;
 import io.leme.store.config.MemberDirectory;
 import io.leme.store.ratis.config.PeerIds;
-import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.DiskImage;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Polling;
@@ -41,7 +41,7 @@ class VoteDurabilityTest {
         Assumptions.assumeTrue(DiskImage.isAvailable(directory), "disk images need root and loop");
         var leme = ServerProgram.leme(ShortLivedJvm.options());
         var settings =
-                new ClusterSettings(
+                new LocalClusterSettings(
                         leme, 3, Network.FAULTY, Duration.ofSeconds(1), 1000, true, false);
         try (var cluster = LocalCluster.start(settings, directory, "m")) {
             List<LocalMember> members = cluster.members();

@@ -9,8 +9,8 @@ import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.RoundPlan;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.ClusterSettings;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.load.Polling;
@@ -63,7 +63,7 @@ class SwitchRoundTest {
 
     @Test
     void aDisarmedFenceIsAViolation() throws Exception {
-        var single = ClusterSettings.plain(leme, 1, Network.FAULTY);
+        var single = LocalClusterSettings.plain(leme, 1, Network.FAULTY);
         var plan = new RoundPlan(1, Duration.ZERO, RATE, BOUND, directory);
         try (var closer = new Closer()) {
             var pair = new ClusterPair(single, single, directory, closer);

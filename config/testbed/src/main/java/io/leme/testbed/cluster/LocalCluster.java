@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 ///
 /// Thread-safe, if only one thread at a time starts and stops a member.
 public final class LocalCluster implements ProcessGroup, AutoCloseable {
-    private final ClusterSettings settings;
+    private final LocalClusterSettings settings;
     private final Path directory;
     private final String prefix;
     private final Optional<Target.Tls> tls;
@@ -52,7 +52,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         }
     }
 
-    private LocalCluster(ClusterSettings settings, Path directory, String prefix) {
+    private LocalCluster(LocalClusterSettings settings, Path directory, String prefix) {
         this.settings = settings;
         this.directory = directory;
         this.prefix = prefix;
@@ -65,17 +65,17 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     public static LocalCluster start(
             ServerProgram program, int size, Path directory, Network network)
             throws IOException, InterruptedException {
-        return start(ClusterSettings.plain(program, size, network), directory, "m");
+        return start(LocalClusterSettings.plain(program, size, network), directory, "m");
     }
 
     /// @param prefix of the members' names
-    public static LocalCluster start(ClusterSettings settings, Path directory, String prefix)
+    public static LocalCluster start(LocalClusterSettings settings, Path directory, String prefix)
             throws IOException, InterruptedException {
         return found(settings, directory, prefix, LocalCluster::startAll);
     }
 
     /// Restores the members `r1`, `r2` and so on from a snapshot, and starts them as [#start] does.
-    public static LocalCluster restore(ClusterSettings settings, Path directory, Path snapshot)
+    public static LocalCluster restore(LocalClusterSettings settings, Path directory, Path snapshot)
             throws IOException, InterruptedException {
         return found(settings, directory, "r", cluster -> cluster.restoreInPlace(snapshot));
     }
@@ -86,7 +86,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     }
 
     public static LocalCluster found(
-            ClusterSettings settings, Path directory, String prefix, FirstStart start)
+            LocalClusterSettings settings, Path directory, String prefix, FirstStart start)
             throws IOException, InterruptedException {
         return Startup.run(closer -> {
             var cluster = closer.add(new LocalCluster(settings, directory, prefix));
@@ -220,7 +220,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         member.close();
     }
 
-    public ClusterSettings settings() {
+    public LocalClusterSettings settings() {
         return settings;
     }
 

@@ -51,7 +51,7 @@ public final class LocalMember extends LocalServer implements AutoCloseable {
     private static final Duration STATUS_DEADLINE = Duration.ofMillis(200);
     private static final Duration DOWNLOAD_DEADLINE = Duration.ofSeconds(10);
 
-    private final ClusterSettings settings;
+    private final LocalClusterSettings settings;
     private final MemberAddress address;
     private final Optional<LinkProxy> peerProxy;
     private final Optional<DiskImage> disk;
@@ -65,7 +65,7 @@ public final class LocalMember extends LocalServer implements AutoCloseable {
     /// Members differ in their file systems, and every second one has the earlier release.
     ///
     /// @param number among all members that the cluster has had
-    LocalMember(ClusterSettings settings, Path home, int number, Optional<Target.Tls> tls)
+    LocalMember(LocalClusterSettings settings, Path home, int number, Optional<Target.Tls> tls)
             throws IOException {
         super(Files.createDirectories(home));
         this.settings = settings;

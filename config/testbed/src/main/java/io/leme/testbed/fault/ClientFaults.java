@@ -23,39 +23,41 @@ public final class ClientFaults {
     private ClientFaults() {}
 
     /// Those of the kinds that can happen to the links of a standby.
-    public static List<FaultType> ofStandby(StoreLinks links, Collection<FaultKind> kinds) {
+    public static List<NamedFault> ofStandby(StoreLinks links, Collection<FaultKind> kinds) {
         return kinds.stream()
                 .filter(EnumSet.range(FaultKind.PARTITION, FaultKind.CONNECTION_RESET)::contains)
                 .sorted()
-                .map(kind -> new FaultType(kind.toString(), random -> begin(kind, links, random)))
+                .map(kind -> new NamedFault(kind.toString(), random -> begin(kind, links, random)))
                 .toList();
     }
 
-    private static Optional<Fault> begin(FaultKind kind, StoreLinks links, RandomGenerator random) {
+    private static Optional<AppliedFault> begin(
+            FaultKind kind, StoreLinks links, RandomGenerator random) {
         int member = random.nextInt(links.urls().size());
         var delay = Duration.ofMillis(random.nextInt(MAX_STANDBY_DELAY_MILLIS));
-        Fault fault =
+        AppliedFault fault =
                 switch (kind) {
-                    case PARTITION -> Faults.cut("all", links.all());
+                    case PARTITION -> FaultCatalogue.cut("all", links.all());
                     case ONE_SIDED_CUT ->
                             random.nextBoolean()
-                                    ? Faults.cut("requests", links.requests())
-                                    : Faults.cut("responses", links.responses());
-                    case PARTIAL_CUT -> Faults.cut("member " + (member + 1), links.of(member));
-                    case DELAY -> Faults.delay("all", links.all(), () -> delay);
-                    case CONNECTION_RESET -> Faults.reset("all", links::closeConnections);
+                                    ? FaultCatalogue.cut("requests", links.requests())
+                                    : FaultCatalogue.cut("responses", links.responses());
+                    case PARTIAL_CUT ->
+                            FaultCatalogue.cut("member " + (member + 1), links.of(member));
+                    case DELAY -> FaultCatalogue.delay("all", links.all(), () -> delay);
+                    case CONNECTION_RESET -> FaultCatalogue.reset("all", links::closeConnections);
                     default -> throw new IllegalArgumentException(kind + " is no fault of a link");
                 };
         return Optional.of(fault.lasting(SHORTEST_STANDBY_FAULT));
     }
 
     /// @param longCut the least duration of [GatewayFaultKind#LONG_CUT]
-    public static List<FaultType> ofGateways(
+    public static List<NamedFault> ofGateways(
             List<FaultyGateway> gateways, Collection<GatewayFaultKind> kinds, Duration longCut) {
         return kinds.stream()
                 .sorted()
                 .map(kind ->
-                        new FaultType(
+                        new NamedFault(
                                 "gateway-" + kind,
                                 random -> begin(kind, gateways, longCut, random)))
                 .toList();
@@ -63,7 +65,7 @@ public final class ClientFaults {
 
     /// A gateway that is cut from one member gets no further fault, so that it reaches some member
     /// of every quorum.
-    private static Optional<Fault> begin(
+    private static Optional<AppliedFault> begin(
             GatewayFaultKind kind,
             List<FaultyGateway> gateways,
             Duration longCut,
@@ -84,23 +86,25 @@ public final class ClientFaults {
         int millis = random.nextInt(MAX_GATEWAY_DELAY_MILLIS);
         return Optional.of(
                 switch (kind) {
-                    case KILL -> claiming(server, Faults.kill(server));
-                    case PAUSE -> claiming(server, Faults.pause(server));
-                    case CUT -> claiming(server, Faults.cut(server, links.all()));
+                    case KILL -> claiming(server, FaultCatalogue.kill(server));
+                    case PAUSE -> claiming(server, FaultCatalogue.pause(server));
+                    case CUT -> claiming(server, FaultCatalogue.cut(server, links.all()));
                     case LONG_CUT ->
-                            claiming(server, Faults.cut(server, links.all()).lasting(longCut));
+                            claiming(
+                                    server,
+                                    FaultCatalogue.cut(server, links.all()).lasting(longCut));
                     case PARTIAL_CUT ->
-                            Faults.cut(server + " from m" + (member + 1), links.of(member));
+                            FaultCatalogue.cut(server + " from m" + (member + 1), links.of(member));
                     case DELAY ->
-                            Faults.delay(
+                            FaultCatalogue.delay(
                                     server + " by " + millis + " ms",
                                     links.all(),
                                     () -> Duration.ofMillis(millis));
-                    case CONNECTION_RESET -> Faults.reset(server, links::closeConnections);
+                    case CONNECTION_RESET -> FaultCatalogue.reset(server, links::closeConnections);
                 });
     }
 
-    private static Fault claiming(LocalServer victim, Fault fault) {
+    private static AppliedFault claiming(LocalServer victim, AppliedFault fault) {
         var _ = victim.tryClaim();
         return fault.followedBy(victim::release);
     }

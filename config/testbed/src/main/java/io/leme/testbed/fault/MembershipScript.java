@@ -42,7 +42,7 @@ record MembershipScript(LocalCluster cluster, LocalMember leaving, boolean asLea
     }
 
     /// The damaged member may refuse to start, end or fail requests, but give no wrong answer.
-    void replaceUnlessRepaired(Fault damage) throws IOException, InterruptedException {
+    void replaceUnlessRepaired(AppliedFault damage) throws IOException, InterruptedException {
         if (needsReplacement(damage)) {
             leaving.kill();
             replace(false);
@@ -54,7 +54,7 @@ record MembershipScript(LocalCluster cluster, LocalMember leaving, boolean asLea
     /// Waits until the member can read all its data or has stopped, so the fault of one that does
     /// neither never ends. One that stops without naming a command is left to count as a crash. One
     /// that has not noticed the damage is replaced, because it could while another is damaged.
-    private boolean needsReplacement(Fault damage) throws IOException, InterruptedException {
+    private boolean needsReplacement(AppliedFault damage) throws IOException, InterruptedException {
         if (!cluster.settings().store().containsFaults()) {
             Polling.until(
                     DAMAGED_START, () -> !leaving.isAlive() || leaving.read(true).isAnswered());

@@ -55,7 +55,7 @@ public final class StoreFaults {
     private int fullDisks;
 
     private interface MemberFault {
-        Fault begin(LocalMember victim) throws IOException, InterruptedException;
+        AppliedFault begin(LocalMember victim) throws IOException, InterruptedException;
     }
 
     /// @param directory for snapshots
@@ -66,11 +66,11 @@ public final class StoreFaults {
     }
 
     /// Those of the kinds that can happen to a cluster of this size.
-    public List<FaultType> types(Collection<FaultKind> kinds) {
+    public List<NamedFault> types(Collection<FaultKind> kinds) {
         return kinds.stream()
                 .filter(kind -> cluster.settings().size() > 1 || kind.affectsSingleMember())
                 .sorted()
-                .map(kind -> new FaultType(kind.toString(), random -> begin(kind, random)))
+                .map(kind -> new NamedFault(kind.toString(), random -> begin(kind, random)))
                 .toList();
     }
 
@@ -87,7 +87,7 @@ public final class StoreFaults {
 
     /// Most silent faults last until a new leader has served, because the old one can give wrong
     /// answers only then.
-    private Optional<Fault> begin(FaultKind kind, RandomGenerator random)
+    private Optional<AppliedFault> begin(FaultKind kind, RandomGenerator random)
             throws IOException, InterruptedException {
         boolean outlastsElection =
                 kind.isSilent() && random.nextDouble() < SHARE_THAT_OUTLASTS_ELECTION;
@@ -96,22 +96,24 @@ public final class StoreFaults {
                 .map(fault -> outlastsElection ? fault.lasting(election) : fault);
     }
 
-    private Optional<Fault> inject(FaultKind kind, RandomGenerator random)
+    private Optional<AppliedFault> inject(FaultKind kind, RandomGenerator random)
             throws IOException, InterruptedException {
         List<LocalMember> all = cluster.unclaimed();
         List<LocalMember> one = choose(all, random);
         return switch (kind) {
-            case KILL -> affect(one, Faults::kill).map(fault -> sometimesUntilPurge(fault, random));
-            case KILL_ALL -> affect(all, Faults::kill);
-            case SHUTDOWN -> affect(one, Faults::shutDown);
-            case PAUSE -> affect(one, Faults::pause);
+            case KILL ->
+                    affect(one, FaultCatalogue::kill)
+                            .map(fault -> sometimesUntilPurge(fault, random));
+            case KILL_ALL -> affect(all, FaultCatalogue::kill);
+            case SHUTDOWN -> affect(one, FaultCatalogue::shutDown);
+            case PAUSE -> affect(one, FaultCatalogue::pause);
             case RELEASE_CHANGE -> affect(one, this::changeRelease);
             case BLOCKED_PORT -> affect(one, victim -> blockPort(victim, random));
             case SLOW_DISK -> affect(one, victim -> slowDown(victim, random));
             case FAILED_SYNC ->
-                    affect(one, victim -> Faults.failSyncs(victim, random.nextBoolean()));
+                    affect(one, victim -> FaultCatalogue.failSyncs(victim, random.nextBoolean()));
             case FULL_DISK -> affect(one, victim -> fill(victim, any(LEFT_BYTES, random)));
-            case POWER_CUT -> affect(random.nextBoolean() ? all : one, Faults::cutPower);
+            case POWER_CUT -> affect(random.nextBoolean() ? all : one, FaultCatalogue::cutPower);
             case ISOLATION, PARTITION, PARTIAL_CUT, ONE_SIDED_CUT, DELAY, CONNECTION_RESET ->
                     Optional.of(disturbNetwork(kind, random));
             case CLOCK_JUMP ->
@@ -138,10 +140,10 @@ public final class StoreFaults {
     }
 
     /// Begins a fault on members, which stay claimed until its remedy has run.
-    private static Optional<Fault> affect(List<LocalMember> candidates, MemberFault each)
+    private static Optional<AppliedFault> affect(List<LocalMember> candidates, MemberFault each)
             throws IOException, InterruptedException {
         List<LocalMember> victims = candidates.stream().filter(LocalMember::tryClaim).toList();
-        Fault all = Fault.of(victims, () -> {});
+        AppliedFault all = AppliedFault.of(victims, () -> {});
         for (LocalMember victim : victims) {
             all = all.followedBy(each.begin(victim).remedy());
         }
@@ -151,7 +153,7 @@ public final class StoreFaults {
     }
 
     /// Where the log is short, half of the members stay away until the others have purged it.
-    private Fault sometimesUntilPurge(Fault fault, RandomGenerator random) {
+    private AppliedFault sometimesUntilPurge(AppliedFault fault, RandomGenerator random) {
         if (!cluster.settings().purgesOften() || random.nextBoolean()) {
             return fault;
         }
@@ -170,37 +172,37 @@ public final class StoreFaults {
     }
 
     /// Upgrades a member, or takes it back to the earlier release.
-    private Fault changeRelease(LocalMember victim) {
+    private AppliedFault changeRelease(LocalMember victim) {
         victim.setProgram(victim.program().equals(store) ? store.earlier().orElseThrow() : store);
-        return Faults.shutDown(victim);
+        return FaultCatalogue.shutDown(victim);
     }
 
     /// The member is not claimed, because it has to go on.
-    private static Optional<Fault> shiftClock(LocalMember victim, RandomGenerator random)
+    private static Optional<AppliedFault> shiftClock(LocalMember victim, RandomGenerator random)
             throws IOException {
         Duration offset = any(CLOCK_OFFSETS, random).multipliedBy(random.nextBoolean() ? 1 : -1);
-        return Optional.of(Faults.shiftClock(victim, offset));
+        return Optional.of(FaultCatalogue.shiftClock(victim, offset));
     }
 
-    private Fault slowDown(LocalMember victim, RandomGenerator random)
+    private AppliedFault slowDown(LocalMember victim, RandomGenerator random)
             throws IOException, InterruptedException {
         boolean limps = store.containsFaults() && random.nextInt(3) == 0;
-        return Faults.delaySyncs(victim, limps ? LIMPING_SYNC : any(SYNC_DELAYS, random));
+        return FaultCatalogue.delaySyncs(victim, limps ? LIMPING_SYNC : any(SYNC_DELAYS, random));
     }
 
-    private Fault fill(LocalMember victim, long leftBytes) throws IOException {
+    private AppliedFault fill(LocalMember victim, long leftBytes) throws IOException {
         fullDisks++;
-        return Faults.fillDisk(victim, leftBytes).followedBy(() -> fullDisks--);
+        return FaultCatalogue.fillDisk(victim, leftBytes).followedBy(() -> fullDisks--);
     }
 
     /// A firewall drops the connections to one member's peer port, or those that it opens. Unlike
     /// under a cut, requests and responses still pass on the other connections.
-    private Fault blockPort(LocalMember victim, RandomGenerator random) {
-        return Faults.cut(
+    private AppliedFault blockPort(LocalMember victim, RandomGenerator random) {
+        return FaultCatalogue.cut(
                 victim, random.nextBoolean() ? cluster.inbound(victim) : cluster.outbound(victim));
     }
 
-    private Fault disturbNetwork(FaultKind kind, RandomGenerator random) {
+    private AppliedFault disturbNetwork(FaultKind kind, RandomGenerator random) {
         LocalMember victim = choose(cluster.members(), random).getFirst();
         var order = new ArrayList<>(cluster.others(victim));
         Collections.shuffle(order, random);
@@ -219,25 +221,26 @@ public final class StoreFaults {
             case ONE_SIDED_CUT -> {
                 List<LocalMember> some = order.subList(1, random.nextInt(2, size + 1));
                 yield random.nextBoolean()
-                        ? Faults.cut(one + " to " + some, links(one, some))
-                        : Faults.cut(some + " to " + one, links(some, one));
+                        ? FaultCatalogue.cut(one + " to " + some, links(one, some))
+                        : FaultCatalogue.cut(some + " to " + one, links(some, one));
             }
             // Each link of one member gets a delay of its own.
             case DELAY -> {
                 long timeout = cluster.settings().electionTimeout().toMillis();
                 long longest = timeout / ELECTION_TIMEOUT_IN_LONGEST_DELAYS;
-                yield Faults.delay(
+                yield FaultCatalogue.delay(
                         victim,
                         bothWays(one, others),
                         () -> Duration.ofMillis(random.nextLong(longest)));
             }
-            case CONNECTION_RESET -> Faults.reset(victim, victim.peerProxy()::closeConnections);
+            case CONNECTION_RESET ->
+                    FaultCatalogue.reset(victim, victim.peerProxy()::closeConnections);
             default -> throw new IllegalArgumentException(kind + " is no fault of the network");
         };
     }
 
-    private Fault separate(List<LocalMember> some, List<LocalMember> others) {
-        return Faults.cut(some + " from " + others, bothWays(some, others));
+    private AppliedFault separate(List<LocalMember> some, List<LocalMember> others) {
+        return FaultCatalogue.cut(some + " from " + others, bothWays(some, others));
     }
 
     private List<Link> bothWays(List<LocalMember> some, List<LocalMember> others) {
@@ -252,8 +255,8 @@ public final class StoreFaults {
 
     /// One member at a time is replaced or damaged. A new one joins as a learner or as a voter,
     /// before or after the old one leaves.
-    private Optional<Fault> replace(LocalMember victim, FaultKind kind, RandomGenerator random)
-            throws IOException {
+    private Optional<AppliedFault> replace(
+            LocalMember victim, FaultKind kind, RandomGenerator random) throws IOException {
         if (replacing || !victim.tryClaim()) {
             return Optional.empty();
         }
@@ -264,7 +267,8 @@ public final class StoreFaults {
         }
         Path folder =
                 kind == FaultKind.BIT_FLIP_IN_LOG ? victim.logDirectory() : victim.stateDirectory();
-        Fault damage = Faults.damage(victim, () -> FileDamage.flipAnyBitIn(folder, random));
+        AppliedFault damage =
+                FaultCatalogue.damage(victim, () -> FileDamage.flipAnyBitIn(folder, random));
         if (!damage.evidence().getAsBoolean()) {
             victim.release();
             return Optional.empty();
@@ -272,13 +276,13 @@ public final class StoreFaults {
         return replacement(damage.target(), () -> script.replaceUnlessRepaired(damage));
     }
 
-    private Optional<Fault> replacement(Object target, Fault.Step work) {
+    private Optional<AppliedFault> replacement(Object target, AppliedFault.Step work) {
         replacing = true;
-        return Optional.of(Fault.inBackground(target, work.then(() -> replacing = false)));
+        return Optional.of(AppliedFault.inBackground(target, work.then(() -> replacing = false)));
     }
 
     /// This call may fail under the other faults, like those of the next two methods.
-    private Optional<Fault> moveLeader(LocalMember leader, RandomGenerator random) {
+    private Optional<AppliedFault> moveLeader(LocalMember leader, RandomGenerator random) {
         var others = new ArrayList<>(cluster.unclaimed());
         others.remove(leader);
         if (others.isEmpty()) {
@@ -286,22 +290,22 @@ public final class StoreFaults {
         }
         LocalMember next = any(others, random);
         return Optional.of(
-                Fault.inBackground(leader + " to " + next, () -> leader.moveLeaderTo(next)));
+                AppliedFault.inBackground(leader + " to " + next, () -> leader.moveLeaderTo(next)));
     }
 
-    private static Fault defragment(LocalMember member) {
+    private static AppliedFault defragment(LocalMember member) {
         var request = DefragmentRequest.getDefaultInstance();
-        return Fault.inBackground(
+        return AppliedFault.inBackground(
                 member, () -> member.call(MaintenanceGrpc.getDefragmentMethod(), request));
     }
 
-    private Optional<Fault> saveSnapshot(LocalMember member) {
+    private Optional<AppliedFault> saveSnapshot(LocalMember member) {
         Optional<RangeResponse> before = member.read(true).value();
         if (before.isEmpty()) {
             return Optional.empty();
         }
         Path file = directory.resolve(member + "-" + snapshots++ + ".db");
-        Fault.Step save =
+        AppliedFault.Step save =
                 () -> {
                     if (member.saveSnapshot(file)) {
                         snapshot =
@@ -310,6 +314,6 @@ public final class StoreFaults {
                                                 file, before.get().getHeader().getRevision()));
                     }
                 };
-        return Optional.of(Fault.inBackground(member, save));
+        return Optional.of(AppliedFault.inBackground(member, save));
     }
 }

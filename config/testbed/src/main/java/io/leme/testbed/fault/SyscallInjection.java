@@ -39,13 +39,13 @@ final class SyscallInjection {
     /// The fault shows when the victim has made one of the calls.
     ///
     /// @param calls their names, with commas between them
-    static Fault begin(LocalServer victim, String calls, String effect)
+    static AppliedFault begin(LocalServer victim, String calls, String effect)
             throws IOException, InterruptedException {
         Path trace = victim.beside(".trace").toAbsolutePath();
         Files.deleteIfExists(trace);
         var injection = new SyscallInjection(victim, calls, effect);
         Pattern call = Pattern.compile("(" + calls.replace(',', '|') + ")\\(");
-        return Fault.of(victim, () -> injection.strace.close())
+        return AppliedFault.of(victim, () -> injection.strace.close())
                 .keptUpBy(injection::followRestart)
                 .shownBy(() -> call.matcher(ProcFiles.read(trace.toString())).find());
     }

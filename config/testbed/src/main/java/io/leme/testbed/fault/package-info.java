@@ -1,5 +1,5 @@
-/// Injects faults. [Faults] is their catalogue. [StoreFaults] and [ClientFaults] choose their
-/// victims and parameters at random, for the kinds that the command line names.
+/// Injects faults. [FaultCatalogue] is their catalogue. [StoreFaults] and [ClientFaults] choose
+/// their victims and parameters at random, for the kinds that the command line names.
 @NullMarked
 package io.leme.testbed.fault;
 

@@ -17,7 +17,7 @@ public record EtcdProcess(LocalCluster cluster) implements AutoCloseable {
         var flags =
                 List.of("--heartbeat-interval=10", "--election-timeout=100", "--unsafe-no-fsync");
         var settings =
-                ClusterSettings.plain(
+                LocalClusterSettings.plain(
                         ServerProgram.etcd("etcd", "etcd").withLastFlags(flags), 1, Network.PLAIN);
         try {
             return new EtcdProcess(

@@ -21,7 +21,7 @@ import java.util.Optional;
 
 /// Adds what following needs to the client port.
 ///
-/// @param standby empty on a member without `--follow`
+/// @param follower empty on a member without `--follow`
 /// @param writer the value of `--writer-identity`
 public record FollowerExtension(
         Optional<Follower> follower,

@@ -10,7 +10,8 @@ import java.util.concurrent.TimeUnit;
 /// A clock that jumps from one scheduled task to the next, on the test's thread.
 final class VirtualTime extends ScheduledThreadPoolExecutor implements Ticker {
     private final PriorityQueue<Task> tasks =
-            new PriorityQueue<>(Comparator.comparingLong(Task::nanos).thenComparing(Task::number));
+            new PriorityQueue<>(
+                    Comparator.comparingLong(Task::nanos).thenComparingLong(Task::number));
     private long nanos;
     private long scheduled;
 

@@ -32,7 +32,6 @@ final class PendingReads {
             joined = new Group(ticker.nanos() + timeout.toNanos());
             next = joined;
         }
-
         return joined;
     }
 

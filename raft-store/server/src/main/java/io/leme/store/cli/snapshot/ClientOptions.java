@@ -92,6 +92,7 @@ final class ClientOptions {
     }
 
     /// Reads no more than one line, because the answer to another question may follow.
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25 it is null again without a terminal.
     private static Optional<String> askForPassword() {
         Console console = System.console();
         Optional<String> typed =

@@ -6,7 +6,7 @@ import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
 import io.leme.testbed.cluster.LocalServer;
 import io.leme.testbed.cluster.ServerProcess;
-import io.leme.testbed.fault.Fault;
+import io.leme.testbed.fault.AppliedFault;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -171,7 +171,7 @@ public final class Member extends LocalServer implements AutoCloseable {
         return process();
     }
 
-    private static void unchecked(Fault.Step step) {
+    private static void unchecked(AppliedFault.Step step) {
         try {
             step.run();
         } catch (IOException | InterruptedException failure) {

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 
 /// The catalogue of faults. Each method begins one on the victim that it is given. Random campaigns
 /// and the matrix differ only in how they choose victims and parameters.
-public final class Faults {
+public final class FaultCatalogue {
     /// A delay that outlasts every fault.
     public static final Duration HANG = Duration.ofHours(1);
 
@@ -28,74 +28,77 @@ public final class Faults {
     /// A member reads the offset of its clock once a second.
     private static final Duration CLOCK_DELAY = Duration.ofMillis(1500);
 
-    private Faults() {}
+    private FaultCatalogue() {}
 
-    public static Fault kill(LocalServer victim) {
+    public static AppliedFault kill(LocalServer victim) {
         victim.kill();
-        return Fault.of(victim, victim::start);
+        return AppliedFault.of(victim, victim::start);
     }
 
-    public static Fault shutDown(LocalServer victim) {
+    public static AppliedFault shutDown(LocalServer victim) {
         victim.process().requestStop();
-        return Fault.of(victim, victim.process()::close).followedBy(victim::start);
+        return AppliedFault.of(victim, victim.process()::close).followedBy(victim::start);
     }
 
-    public static Fault pause(LocalServer victim) throws IOException {
+    public static AppliedFault pause(LocalServer victim) throws IOException {
         victim.process().pause();
-        return Fault.of(victim, victim.process()::resume)
+        return AppliedFault.of(victim, victim.process()::resume)
                 .shownBy(() -> ProcFiles.read(victim.pid() + "/status").contains("T (stopped)"));
     }
 
     /// The clock jumps back at the end.
-    public static Fault shiftClock(LocalMember victim, Duration offset) throws IOException {
+    public static AppliedFault shiftClock(LocalMember victim, Duration offset) throws IOException {
         victim.clock().shift(offset);
         String target = "%s by %+d s".formatted(victim, offset.toSeconds());
-        return Fault.of(target, () -> victim.clock().shift(Duration.ZERO)).lasting(CLOCK_DELAY);
+        return AppliedFault.of(target, () -> victim.clock().shift(Duration.ZERO))
+                .lasting(CLOCK_DELAY);
     }
 
-    public static Fault cut(Object target, List<Link> links) {
+    public static AppliedFault cut(Object target, List<Link> links) {
         links.forEach(Link::cut);
-        return Fault.of(target, () -> links.forEach(Link::heal))
+        return AppliedFault.of(target, () -> links.forEach(Link::heal))
                 .shownBy(() -> links.stream().anyMatch(Link::holdsBytes));
     }
 
     /// @param delays asked once for each link
-    public static Fault delay(Object target, List<Link> links, Supplier<Duration> delays) {
+    public static AppliedFault delay(Object target, List<Link> links, Supplier<Duration> delays) {
         links.forEach(link -> link.setExtraDelay(delays.get()));
-        return Fault.of(target, () -> links.forEach(link -> link.setExtraDelay(Duration.ZERO)));
+        return AppliedFault.of(
+                target, () -> links.forEach(link -> link.setExtraDelay(Duration.ZERO)));
     }
 
     /// Closes connections at the beginning and at the end.
-    public static Fault reset(Object target, Runnable closeConnections) {
+    public static AppliedFault reset(Object target, Runnable closeConnections) {
         closeConnections.run();
-        return Fault.of(target, closeConnections::run);
+        return AppliedFault.of(target, closeConnections::run);
     }
 
-    public static Fault delaySyncs(LocalServer victim, Duration delay)
+    public static AppliedFault delaySyncs(LocalServer victim, Duration delay)
             throws IOException, InterruptedException {
         return SyscallInjection.begin(victim, SYNCS, "delay_enter=" + delay.toMillis() + "ms");
     }
 
-    public static Fault hangReads(LocalServer victim) throws IOException, InterruptedException {
+    public static AppliedFault hangReads(LocalServer victim)
+            throws IOException, InterruptedException {
         return SyscallInjection.begin(victim, READS, "delay_enter=" + HANG.toMillis() + "ms");
     }
 
     /// The failed call syncs nothing.
     ///
     /// @param once whether only the first sync of each thread fails
-    public static Fault failSyncs(LocalServer victim, boolean once)
+    public static AppliedFault failSyncs(LocalServer victim, boolean once)
             throws IOException, InterruptedException {
         victim.allowExit();
         return SyscallInjection.begin(victim, SYNCS, "error=EIO" + (once ? ":when=1" : ""));
     }
 
     /// Another program takes all space but some bytes, and in the upkeep what the victim has freed.
-    public static Fault fillDisk(LocalMember victim, long leftBytes) throws IOException {
+    public static AppliedFault fillDisk(LocalMember victim, long leftBytes) throws IOException {
         int logged = victim.process().logText().length();
         DiskImage disk = victim.disk();
         victim.allowExit();
         disk.fill(leftBytes);
-        return Fault.of(victim, disk::free)
+        return AppliedFault.of(victim, disk::free)
                 .keptUpBy(() -> {
                     if (disk.freeBytes() > leftBytes + (1 << 20)) {
                         disk.fill(leftBytes);
@@ -106,9 +109,9 @@ public final class Faults {
 
     /// The process ends only with the remedy, so that the cut can fall into a sync, and several
     /// disks can fail at nearly the same time.
-    public static Fault cutPower(LocalMember victim) throws IOException {
+    public static AppliedFault cutPower(LocalMember victim) throws IOException {
         victim.disk().cutPower();
-        return Fault.of(victim, victim::kill)
+        return AppliedFault.of(victim, victim::kill)
                 .followedBy(victim.disk()::restorePower)
                 .followedBy(victim::start);
     }
@@ -119,13 +122,13 @@ public final class Faults {
 
     /// The victim is killed first and started afterwards, so that no cache hides the damage. It has
     /// no remedy, and can end when the victim has no damaged file in its place.
-    public static Fault damage(LocalMember victim, Damaging damaging) throws IOException {
+    public static AppliedFault damage(LocalMember victim, Damaging damaging) throws IOException {
         victim.kill();
         List<FileDamage.Place> places = damaging.run();
         victim.start();
         String target =
                 victim + places.stream().map(place -> ", " + place).collect(Collectors.joining());
-        return Fault.of(target, () -> {})
+        return AppliedFault.of(target, () -> {})
                 .until(() -> places.stream().noneMatch(FileDamage.Place::remains))
                 .shownBy(() -> !places.isEmpty());
     }

@@ -5,9 +5,10 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /// A kind of fault, and how to begin one.
-public record FaultType(String name, Injector injector) {
+public record NamedFault(String name, Injector injector) {
     public interface Injector {
         /// @return empty if the other faults leave no target for this one
-        Optional<Fault> begin(RandomGenerator random) throws IOException, InterruptedException;
+        Optional<AppliedFault> begin(RandomGenerator random)
+                throws IOException, InterruptedException;
     }
 }

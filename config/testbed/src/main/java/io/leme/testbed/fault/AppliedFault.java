@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 /// @param remedy ends it; a server that it starts need not be ready yet
 /// @param upkeep keeps it up against a victim that has restarted or freed space
 /// @param evidence whether it shows now that it has reached its victim
-public record Fault(
+public record AppliedFault(
         String target, BooleanSupplier canEnd, Step remedy, Step upkeep, BooleanSupplier evidence) {
     public interface Step {
         void run() throws IOException, InterruptedException;
@@ -27,19 +27,19 @@ public record Fault(
     }
 
     /// A fault that can be ended at any time, needs no upkeep, and has no evidence.
-    public static Fault of(Object target, Step remedy) {
-        return new Fault(target.toString(), () -> true, remedy, () -> {}, () -> false);
+    public static AppliedFault of(Object target, Step remedy) {
+        return new AppliedFault(target.toString(), () -> true, remedy, () -> {}, () -> false);
     }
 
     /// The same fault, which cannot end before that time is over.
-    public Fault lasting(Duration least) {
+    public AppliedFault lasting(Duration least) {
         long endNanos = System.nanoTime() + least.toNanos();
         return until(() -> System.nanoTime() - endNanos >= 0);
     }
 
     /// The same fault, which cannot end before the condition holds.
-    public Fault until(BooleanSupplier over) {
-        return new Fault(
+    public AppliedFault until(BooleanSupplier over) {
+        return new AppliedFault(
                 target,
                 () -> over.getAsBoolean() && canEnd.getAsBoolean(),
                 remedy,
@@ -48,22 +48,22 @@ public record Fault(
     }
 
     /// The same fault, whose remedy has one more step.
-    public Fault followedBy(Step step) {
-        return new Fault(target, canEnd, remedy.then(step), upkeep, evidence);
+    public AppliedFault followedBy(Step step) {
+        return new AppliedFault(target, canEnd, remedy.then(step), upkeep, evidence);
     }
 
     /// The same fault, whose upkeep has one more step.
-    public Fault keptUpBy(Step step) {
-        return new Fault(target, canEnd, remedy, upkeep.then(step), evidence);
+    public AppliedFault keptUpBy(Step step) {
+        return new AppliedFault(target, canEnd, remedy, upkeep.then(step), evidence);
     }
 
-    public Fault shownBy(BooleanSupplier sign) {
-        return new Fault(target, canEnd, remedy, upkeep, sign);
+    public AppliedFault shownBy(BooleanSupplier sign) {
+        return new AppliedFault(target, canEnd, remedy, upkeep, sign);
     }
 
     /// A fault that consists of work on a thread of its own. Its remedy interrupts unfinished work,
     /// and throws what the work has thrown.
-    static Fault inBackground(Object target, Step work) {
+    static AppliedFault inBackground(Object target, Step work) {
         var task =
                 new FutureTask<>(() -> {
                     try {

@@ -11,7 +11,7 @@ import java.util.List;
 /// @param snapshotCount log entries between two snapshots of a member's state
 /// @param diskImages whether each member has a [DiskImage]
 /// @param fakeClocks whether each member has a [ShiftedClock]
-public record ClusterSettings(
+public record LocalClusterSettings(
         ServerProgram store,
         int size,
         Network network,
@@ -20,13 +20,13 @@ public record ClusterSettings(
         boolean diskImages,
         boolean fakeClocks) {
     /// etcd's defaults, on ordinary disks and clocks.
-    public static ClusterSettings plain(ServerProgram store, int size, Network network) {
-        return new ClusterSettings(
+    public static LocalClusterSettings plain(ServerProgram store, int size, Network network) {
+        return new LocalClusterSettings(
                 store, size, network, Duration.ofSeconds(1), 10_000, false, false);
     }
 
-    public ClusterSettings with(ServerProgram other) {
-        return new ClusterSettings(
+    public LocalClusterSettings with(ServerProgram other) {
+        return new LocalClusterSettings(
                 other, size, network, electionTimeout, snapshotCount, diskImages, fakeClocks);
     }
 
