@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 /// Restores the store under running gateways, without a bump of its revision. Each must forget the
 /// lost objects and grants, follow later changes, and tell its watchers.
+@SuppressWarnings("JdkObsolete") // The HTTP client's thread appends while the check reads.
 record GatewayRestoreCheck(List<GatewayCaller> gateways, RoundContext round) {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String KEYS = "/kv/default/";

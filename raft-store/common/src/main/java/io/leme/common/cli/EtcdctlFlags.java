@@ -39,20 +39,16 @@ public record EtcdctlFlags(CommandLine line, Function<String, Optional<String>> 
         return value("--cert").map(chain -> files.apply(chain, value("--key").orElseThrow()));
     }
 
-    /// With `--password`, a colon belongs to the name, as in etcdctl.
+    /// With a `given` password, a colon belongs to the name, as in etcdctl.
     ///
     /// @param ask is asked for the password of a user who has none
-    public Optional<StoreAccount> account(Supplier<Optional<String>> ask) {
-        return value("--user").map(name -> account(name, ask));
+    public Optional<StoreAccount> account(Optional<String> given, Supplier<Optional<String>> ask) {
+        return value("--user").map(name -> account(name, given, ask));
     }
 
-    private StoreAccount account(String name, Supplier<Optional<String>> ask) {
+    private static StoreAccount account(
+            String name, Optional<String> given, Supplier<Optional<String>> ask) {
         int colon = name.indexOf(':');
-        // A password in the flag --user overrides the variable too.
-        Optional<String> given =
-                line.isGiven("--user") && colon >= 0
-                        ? line.optional("--password")
-                        : value("--password");
         if (given.isEmpty() && colon >= 0) {
             return new StoreAccount(name.substring(0, colon), name.substring(colon + 1));
         }

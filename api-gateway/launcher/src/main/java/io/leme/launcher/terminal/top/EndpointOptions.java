@@ -147,8 +147,12 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
             line.optional("--namespace").map(GatewayKeys::inNamespace).ifPresent(builder::observer);
         }
         flags(terminal)
-                .account(() ->
-                        terminal.keyboard().map(_ -> System.console()).flatMap(EtcdctlFlags::askOn))
+                .account(
+                        flags(terminal).value("--password"),
+                        () ->
+                                terminal.keyboard()
+                                        .map(_ -> System.console())
+                                        .flatMap(EtcdctlFlags::askOn))
                 .ifPresent(account -> builder.user(account.user(), account.password()));
         return urls -> {
             try {

@@ -9,7 +9,6 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import java.util.List;
@@ -27,7 +26,7 @@ public record UnservedKinds(ResourceCatalog catalog) {
     private static final GroupVersionResource API_SERVICES =
             new GroupVersionResource("apiregistration.k8s.io", "v1", "apiservices");
 
-    /// @throws ApiException if there is such a kind
+    /// @throws io.leme.machinery.meta.status.ApiException if there is such a kind
     public void requireNone() {
         var _ = all(API_SERVICES);
         Set<String> served = servedNames();
@@ -51,7 +50,7 @@ public record UnservedKinds(ResourceCatalog catalog) {
     }
 
     /// @param missing a resource that the catalog lacks
-    /// @throws ApiException if it may be such a kind
+    /// @throws io.leme.machinery.meta.status.ApiException if it may be such a kind
     public void requireAbsent(GroupVersionResource missing) {
         if (!catalog.serves(missing.groupVersion())) {
             var _ = find(API_SERVICES, missing.version() + "." + missing.group(), "0");
@@ -59,7 +58,8 @@ public record UnservedKinds(ResourceCatalog catalog) {
         requireAbsent(missing.groupResource());
     }
 
-    /// @throws ApiException if the catalog has no version of a resource that may be such a kind
+    /// @throws io.leme.machinery.meta.status.ApiException if the catalog has no version of a
+    ///   resource that may be such a kind
     public void requireAbsent(GroupResource resource) {
         if (!resource.group().isEmpty() && catalog.versionsOf(resource).isEmpty()) {
             find(DEFINITIONS, resource.toString(), "").ifPresent(UnservedKinds::requireInactive);

@@ -51,7 +51,7 @@ final class ClientOptions {
             throw new UsageException("--endpoints names no member");
         }
         Optional<Login> account =
-                flags.account(ClientOptions::askForPassword)
+                flags.account(password(), ClientOptions::askForPassword)
                         .map(each -> new Login(each.user(), each.password()));
         return urls.stream()
                 .map(url -> new SnapshotDownload.Member(url, trusted, own, account))
@@ -89,6 +89,13 @@ final class ClientOptions {
         return SocketUrl.endpoint(text, secure)
                 .orElseThrow(() ->
                         new UsageException("--endpoints: not [http[s]://]HOST:PORT: " + text));
+    }
+
+    /// A password in the flag `--user` overrides the variable.
+    private Optional<String> password() {
+        return line.isGiven("--user") && line.text("--user").contains(":")
+                ? line.optional("--password")
+                : flags.value("--password");
     }
 
     /// Reads no more than one line, because the answer to another question may follow.
