@@ -34,10 +34,10 @@ record ScarcityClient(GatewayCaller caller, RandomGenerator random) {
     /// are not charged.
     static void prepare(List<GatewayCaller> gateways, RoundContext round)
             throws IOException, InterruptedException {
-        String quota = "'spec':{'hard':{'pods':'%d','requests.cpu':'%d'}}";
+        String quota =
+                "'spec':{'hard':{'pods':'%d','requests.cpu':'%d'}}".formatted(MAX_PODS, MAX_CPUS);
         gateways.getFirst().createNamespace(NAMESPACE);
-        gateways.getFirst()
-                .create(PATH + "/resourcequotas", "quota", quota.formatted(MAX_PODS, MAX_CPUS));
+        gateways.getFirst().create(PATH + "/resourcequotas", "quota", quota);
         for (GatewayCaller each : gateways) {
             round.require(
                     Guarantee.QUOTA,

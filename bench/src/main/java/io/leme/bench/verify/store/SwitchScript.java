@@ -107,8 +107,9 @@ final class SwitchScript {
         if (last.hasSucceeded()
                 ? promoted == aborts
                 : last.hasPrinted(promoted ? "not promoted" : "too late")) {
-            String text = "the standby is %s after:%n%s";
-            report(Guarantee.PROMOTION, text.formatted(status.getPhase(), last.output()));
+            report(
+                    Guarantee.PROMOTION,
+                    "the standby is %s after:%n%s".formatted(status.getPhase(), last.output()));
         } else if (!promoted && commands >= MAX_COMMANDS) {
             report(Guarantee.LIVENESS, "leme promote keeps failing:\n" + last.output());
         }
@@ -199,9 +200,10 @@ final class SwitchScript {
         long promoted = status.getPromotedRevision();
         if (revision.get() > promoted
                 && (phase.get() == Phase.NONE || phase.get() == Phase.PROMOTED)) {
-            String text =
-                    "both clusters take writes: %s is at revision %d after the promotion at %d";
-            report(Guarantee.PROMOTION, text.formatted(member, revision.get(), promoted));
+            report(
+                    Guarantee.PROMOTION,
+                    "both clusters take writes: %s is at revision %d after the promotion at %d"
+                            .formatted(member, revision.get(), promoted));
         }
         return true;
     }
