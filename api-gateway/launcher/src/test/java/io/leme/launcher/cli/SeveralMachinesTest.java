@@ -100,7 +100,7 @@ class SeveralMachinesTest {
                 a.found("--token-auth-file=" + tokens, "--history-retention=2h").invite();
         TestMachine b = machine("b");
         for (String file : List.of("machine.key", "incoming-keys.json", "machine.json")) {
-            Path obstacle = Files.createDirectories(b.data.resolve("cluster/" + file + ".new/x"));
+            Path obstacle = Files.createDirectories(b.data.resolve("cluster/" + file + ".tmp/x"));
             assertThatThrownBy(() -> b.join(invitation)).hasMessageContaining(file);
             assertThatThrownBy(() -> b.start(b.ports())).hasMessageContaining("finished joining");
             a.writeSecret(file);
