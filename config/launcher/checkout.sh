@@ -82,9 +82,9 @@ train_in_background() {
     ((memory >= 3584)) && touch "$cache.attempt" 2>/dev/null || return 1
     missing+=,$2$variant
   done
+  local typed=(build) program=leme niceness=10
   # The outer subshell ends at once, so that the JVM gets no child that it does not know of.
   [[ -z $missing ]] || (
-    typed=(build) program=leme niceness=10
     exec_tool "-Dleme.train=${missing#,}" "-Dleme.train.beside=$1" </dev/null >>"$home/target/leme-train.log" 2>&1 &
   )
 }
