@@ -6,12 +6,15 @@ import java.util.function.LongSupplier;
 
 /// Returns unused heap to the operating system after a peak. The serial and the parallel collector
 /// do that only in a full collection, which an idle process never runs. It pauses the process, so
-/// it is done once for each peak, when the process has been nearly idle for a while. Each
-/// observation counts, because an average would still look idle when a light load has begun.
+/// it is done once for each peak, when the process has been nearly idle for a while.
 final class HeapShrinker {
     private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final long QUIET_MILLIS = 15_000;
+
+    /// The collection is postponed while the latest load is above this part of the quiet load,
+    /// because the average still looks idle when a light load has just begun.
+    private static final double LATEST_LOAD_PART = 0.6;
 
     private static final long WORTHWHILE_BYTES = 48L << 20;
 
@@ -20,7 +23,8 @@ final class HeapShrinker {
     private final Runnable shrink;
     private long restingBytes;
 
-    private long quietSinceMillis;
+    private long startMillis;
+    private long startProcessorMillis;
     private long lastMillis;
     private long lastProcessorMillis;
 
@@ -52,13 +56,19 @@ final class HeapShrinker {
 
     /// Takes the processor time of the process so far.
     void observe(long millis, long processorMillis) {
-        boolean busy = processorMillis - lastProcessorMillis > quietLoad * (millis - lastMillis);
+        boolean busy = processorMillis - startProcessorMillis > quietLoad * QUIET_MILLIS;
+        double latestLoad =
+                (double) (processorMillis - lastProcessorMillis) / (millis - lastMillis);
         lastMillis = millis;
         lastProcessorMillis = processorMillis;
-        if (!busy && millis - quietSinceMillis < QUIET_MILLIS) {
+        if (!busy
+                && (millis - startMillis < QUIET_MILLIS
+                        || latestLoad > LATEST_LOAD_PART * quietLoad)) {
             return;
         }
-        quietSinceMillis = millis;
+
+        startMillis = millis;
+        startProcessorMillis = processorMillis;
         if (!busy
                 && committedBytes.getAsLong() - restingBytes
                         > Math.max(WORTHWHILE_BYTES, restingBytes / 4)) {

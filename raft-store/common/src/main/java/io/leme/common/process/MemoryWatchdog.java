@@ -28,11 +28,11 @@ public final class MemoryWatchdog {
     private static final int MAX_CAUSES = 16;
 
     /// The parts of one processor below which a process may be paused to return memory. A member's
-    /// limit is lower, because it can serve fifty writes a second with less than a twentieth of a
+    /// limit is lower, because it can serve a hundred writes a second with less than a fifth of a
     /// processor.
     private static final double QUIET_GATEWAY = 0.2;
 
-    private static final double QUIET_MEMBER = 0.025;
+    private static final double QUIET_MEMBER = 0.04;
 
     /// Libraries catch the error, log it and close one connection, which may free enough. The
     /// process ends if that happens in so many of the last ten ticks.

@@ -59,6 +59,19 @@ class MemoryWatchdogTest {
     }
 
     @Test
+    void periodicWorkOfAnIdleProcessDoesNotKeepItsHeapFromShrinking() {
+        var committed = new AtomicLong(80 << 20);
+        var collections = new AtomicInteger();
+        var shrinker = new HeapShrinker(0.04, committed::get, collections::incrementAndGet);
+        committed.set(800 << 20);
+
+        LongStream.rangeClosed(1, 30)
+                .forEach(second -> shrinker.observe(second * 1000, second / 5 * 60));
+
+        assertThat(collections).hasValue(1);
+    }
+
+    @Test
     void theHeapDoesNotShrinkWhenALightLoadFollowsAPause() {
         var committed = new AtomicLong(80 << 20);
         var collections = new AtomicInteger();
