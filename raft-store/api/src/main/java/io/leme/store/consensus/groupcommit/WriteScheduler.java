@@ -52,6 +52,9 @@ final class WriteScheduler<W extends Write<?>> {
     /// Converts between time and bytes: about what a member spends on each byte of a large value.
     static final int NANOS_PER_BYTE = 16;
 
+    /// A slower sync does not raise the budget further, so that a stalled disk can't lift it.
+    private static final long MAX_SYNC_NANOS = 50_000_000;
+
     /// From this number of commands, waiting or in flight, callers count as many.
     static final int MANY_COMMANDS = 48;
 
@@ -257,8 +260,7 @@ final class WriteScheduler<W extends Write<?>> {
         flightNanos = average(flightNanos, (double) (nowNanos - batch.leftNanos()));
 
         // If many wait again after a gathered batch, they come at their own pace, and each further
-        // wait
-        // would only lengthen the next.
+        // wait would only lengthen the next.
         boolean ownPace = lastWasGathered && 3L * readyCommands > batch.commands();
         int expected = batch.writes().size() + ready.size();
         awaitedWrites =
@@ -286,7 +288,7 @@ final class WriteScheduler<W extends Write<?>> {
 
     /// Called after each sync of the log, on its thread and without the lock.
     void synced(long nanos) {
-        syncNanos = average(syncNanos, (double) nanos);
+        syncNanos = average(syncNanos, (double) Math.min(nanos, MAX_SYNC_NANOS));
     }
 
     /// As [LaneQueue#applied].

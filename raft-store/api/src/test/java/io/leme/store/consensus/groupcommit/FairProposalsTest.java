@@ -96,6 +96,14 @@ class FairProposalsTest {
     }
 
     @Test
+    void theBudgetGrowsNoFurtherWhenTheDiskStalls() {
+        IntStream.range(0, 100).forEach(_ -> proposals.synced(5_000_000_000L));
+        flood(LARGE, 10);
+
+        assertThat(commandsUntil(propose(SMALL, quiet))).isEqualTo(7);
+    }
+
+    @Test
     void commandsThatWereSlowToApplyLeaveOneByOne() {
         flood(PREFIX, 50);
         IntStream.range(0, 10).forEach(_ -> applyNext(50));
