@@ -18,6 +18,7 @@ import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.FixedCountRun;
 import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.MeasurementWindow;
 import io.leme.testbed.load.Meter;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
@@ -34,12 +35,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.Recorder;
 
 /// Measures the scenarios of one group. The servers take turns in each round.
 record GatewayRun(CommandLine line, ResultCollector results) implements BenchCommand {
     private static final int CONFIG_MAPS = 100;
-    private static final long MAX_NANOS = 600_000_000_000L;
     private static final double MEGABYTE = 1e6;
 
     /// A scenario that is prepared on one server.
@@ -151,19 +150,22 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         ApiLoad updates = writer.load(i -> maps.writeConfigMap(HttpMethod.PUT, i % CONFIG_MAPS));
         var pace = new Pace.OpenLoop(line.decimal("--watched-writes"), writer.slots());
         var list = OutgoingRequest.get(maps.path("configmaps"));
-        var latencies = new Recorder(MAX_NANOS, 3);
-        Consumer<ObjectHead> timer = event -> latencies.recordValue(BenchNamespace.ageNanos(event));
+        var latencies = new MeasurementWindow();
+        Consumer<ObjectHead> timer =
+                event -> latencies.succeeded(BenchNamespace.sentNanos(event), System.nanoTime());
         int count = line.number("--watchers");
         try (var watchers = NamespaceWatchers.open(session, list, count, timer)) {
             var meter = new ResourceMeter(session.server());
             var events = new AtomicLong();
-            Meter all = counting(meter.with(latencies::reset, () -> {}), watchers::changes, events);
+            Meter all = counting(meter, watchers::changes, events);
+            // Endless, because the events that arrive after the last write count too.
+            latencies.open(new Phases(line.seconds("--ramp"), Phases.ENDLESS.measure()));
             Measurement sent = new LoadDriver(updates, pace, roundPhases()).run(all);
             sent = watchers.awaitChanges(updates.successes()).map(sent::withFailure).orElse(sent);
             if (watchers.ends() > 0 || watchers.changes() > count * updates.successes()) {
                 sent = sent.withFailure("a watch has ended, or has had more events than writes");
             }
-            Histogram nanos = latencies.getIntervalHistogram();
+            Histogram nanos = latencies.result().latencyNanos();
             var seen =
                     new Measurement(
                             events.get(),

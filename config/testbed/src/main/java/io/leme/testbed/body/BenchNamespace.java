@@ -80,9 +80,9 @@ public record BenchNamespace(ApiCaller caller, String name) {
         return OutgoingRequest.of(method, path, json.getBytes(UTF_8));
     }
 
-    /// The time since a config map was sent.
-    public static long ageNanos(ObjectHead configMap) {
-        return System.nanoTime() - Long.parseLong(ObjectHead.jsonField(configMap.json(), STAMP));
+    /// The [System#nanoTime] at which a config map was sent.
+    public static long sentNanos(ObjectHead configMap) {
+        return Long.parseLong(ObjectHead.jsonField(configMap.json(), STAMP));
     }
 
     /// Deletes the namespace, whose pods must have been deleted, because there are too many for one

@@ -7,14 +7,20 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
 import org.HdrHistogram.SingleWriterRecorder;
+import org.HdrHistogram.SynchronizedHistogram;
 import org.jspecify.annotations.Nullable;
 
 /// Records the operations between the end of the warm-up and the end of the measurement, and all
-/// failures. Thread-safe; each thread has its own histogram, so that threads share no data.
+/// failures. Thread-safe; each platform thread has its own histogram, so that threads share no
+/// data.
 public final class MeasurementWindow {
     private static final long MAX_NANOS = 600_000_000_000L;
 
     private final Map<Thread, SingleWriterRecorder> recorders = new ConcurrentHashMap<>();
+
+    /// Virtual threads share one, because there may be a new thread for each operation.
+    private final Histogram ofVirtualThreads = new SynchronizedHistogram(3);
+
     private final LongAdder failures = new LongAdder();
     private final AtomicReference<@Nullable Throwable> firstFailure = new AtomicReference<>();
     private volatile long opensAt = System.nanoTime();
@@ -57,10 +63,15 @@ public final class MeasurementWindow {
     /// Records an operation that was due at `startedAt` and ended at `now`.
     public void succeeded(long startedAt, long now) {
         if (!requiresSuccess && now - opensAt >= 0 && now - closesAt <= 0) {
-            recorders
-                    .computeIfAbsent(
-                            Thread.currentThread(), _ -> new SingleWriterRecorder(MAX_NANOS, 3))
-                    .recordValue(Math.clamp(now - startedAt, 1, MAX_NANOS));
+            long nanos = Math.clamp(now - startedAt, 1, MAX_NANOS);
+            Thread thread = Thread.currentThread();
+            if (thread.isVirtual()) {
+                ofVirtualThreads.recordValue(nanos);
+            } else {
+                recorders
+                        .computeIfAbsent(thread, _ -> new SingleWriterRecorder(MAX_NANOS, 3))
+                        .recordValue(nanos);
+            }
         }
     }
 
@@ -89,6 +100,7 @@ public final class MeasurementWindow {
     /// Called once.
     public Measurement result() {
         Histogram all = new Histogram(MAX_NANOS, 3);
+        all.add(ofVirtualThreads.copy());
         recorders.values().forEach(recorder -> all.add(recorder.getIntervalHistogram()));
         double seconds = (endsAt - opensAt) / 1e9;
         return new Measurement(all.getTotalCount(), seconds, all, failures.sum(), firstFailure());
