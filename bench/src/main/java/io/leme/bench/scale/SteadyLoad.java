@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
@@ -58,7 +59,7 @@ final class SteadyLoad implements AutoCloseable {
 
     private volatile long endNanos;
 
-    private interface Work {
+    interface Work {
         /// @param index counts from 0
         void run(long index, long dueNanos) throws IOException, InterruptedException;
     }
@@ -93,15 +94,31 @@ final class SteadyLoad implements AutoCloseable {
     private void pace(String what, double perSecond, Work work) {
         if (perSecond > 0) {
             long shift = (long) (drivers.size() * 1e9 / KINDS_OF_WORK / perSecond);
+            Work bounded = withBoundedBacklog(what, perSecond, work);
             FixedCountRun.Sender sender =
-                    (_, index, done) ->
-                            workers.execute(() -> {
-                                attempt(what, work, index, done.dueAt() + shift);
-                                done.succeeded();
-                            });
-            var pace = new Pace.OpenLoop(perSecond, 2 + (int) (perSecond * MAX_BACKLOG_SECONDS));
+                    (_, index, done) -> {
+                        long dueNanos = done.dueAt() + shift;
+                        workers.execute(() -> attempt(what, bounded, index, dueNanos));
+                        done.succeeded();
+                    };
+            var pace = new Pace.OpenLoop(perSecond, 1);
             drivers.add(LoadDriver.start(new Load.SentBy(1, 1, sender), pace));
         }
+    }
+
+    /// The same work, which fails instead of starting while too much of it is unfinished.
+    static Work withBoundedBacklog(String what, double perSecond, Work work) {
+        var room = new Semaphore((int) (1 + perSecond * MAX_BACKLOG_SECONDS));
+        return (index, dueNanos) -> {
+            if (!room.tryAcquire()) {
+                throw new IOException(what + ": not started, because too many are unfinished");
+            }
+            try {
+                work.run(index, dueNanos);
+            } finally {
+                room.release();
+            }
+        };
     }
 
     private void attempt(String what, Work work, long index, long dueNanos) {
