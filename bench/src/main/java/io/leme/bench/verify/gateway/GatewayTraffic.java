@@ -133,10 +133,10 @@ final class GatewayTraffic implements SystemUnderFaults {
         round.require(Guarantee.RECREATION, "none has completed", recreation::hasCheckedBoth);
         LongStream versions = objects.all(ConfigMapCall.class).mapToLong(ConfigMapCall::version);
         long newest = versions.reduce(0, Math::max);
-        for (ListWatchClient each : watchers) {
-            String otherwise = "not all have reached version " + newest;
-            round.require(Guarantee.WATCHES, otherwise, () -> each.reached() >= newest);
-        }
+        round.require(
+                Guarantee.WATCHES,
+                "not all have reached version " + newest,
+                () -> watchers.stream().allMatch(each -> each.reached() >= newest));
         threads.interrupt();
         threads.stop();
         for (KeyTraffic each : keys) {

@@ -9,12 +9,14 @@ import java.util.function.Predicate;
 
 /// Queues the events of a watch for a thread that waits for them. The watch must not end.
 public final class WatchQueue implements ApiWatch.Listener {
-    private final BlockingQueue<ObjectHead> events = new LinkedBlockingQueue<>();
+    static final int MAX_EVENTS = 10_000;
+
+    private final BlockingQueue<ObjectHead> events = new LinkedBlockingQueue<>(MAX_EVENTS);
 
     /// Consumes events until one matches.
     ///
     /// @return false if none has in that time
-    /// @throws IOException if the watch has ended
+    /// @throws IOException if the watch has ended, or the queue has overflowed
     public boolean await(Predicate<ObjectHead> wanted, Duration longest)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + longest.toNanos();
@@ -31,7 +33,7 @@ public final class WatchQueue implements ApiWatch.Listener {
 
     @Override
     public void changed(ApiWatch watch, ObjectHead event) {
-        events.add(event);
+        add(event);
     }
 
     @Override
@@ -46,6 +48,13 @@ public final class WatchQueue implements ApiWatch.Listener {
 
     @Override
     public void failed(String problem) {
-        events.add(new ObjectHead("ERROR", problem, "", "", ""));
+        add(new ObjectHead("ERROR", problem, "", "", ""));
+    }
+
+    private void add(ObjectHead event) {
+        if (!events.offer(event)) {
+            events.clear();
+            failed("more than " + MAX_EVENTS + " events of a watch were not read");
+        }
     }
 }

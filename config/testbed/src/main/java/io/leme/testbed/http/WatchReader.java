@@ -36,7 +36,7 @@ final class WatchReader extends ResponseReader {
             for (ObjectHead event = next(bytes); event != null; event = next(bytes)) {
                 events.accept(event);
             }
-            if (!bytes.isReadable()) {
+            if (malformed || !bytes.isReadable()) {
                 release();
             } else if (unread == null) {
                 unread =
@@ -51,11 +51,18 @@ final class WatchReader extends ResponseReader {
 
     /// Consumes one event, unless it is incomplete.
     private @Nullable ObjectHead next(ByteBuf bytes) {
+        if (malformed) {
+            return null;
+        }
         if (!protobuf) {
             int length = bytes.bytesBefore((byte) '\n');
-            return length < 0 ? null : ObjectHead.ofJsonEvent(bytes.readString(length + 1, UTF_8));
+            if (length >= 0) {
+                return ObjectHead.ofJsonEvent(bytes.readString(length + 1, UTF_8));
+            }
+            malformed = bytes.readableBytes() > MAX_EVENT_BYTES;
+            return malformed ? MALFORMED : null;
         }
-        if (malformed || bytes.readableBytes() < Integer.BYTES) {
+        if (bytes.readableBytes() < Integer.BYTES) {
             return null;
         }
         long length = bytes.getUnsignedInt(bytes.readerIndex());

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.Unpooled;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +51,24 @@ class WatchReaderTest {
                 .containsExactly(
                         new ObjectHead("ADDED", "ä", "u", "7", added),
                         new ObjectHead("ERROR", "too old", "", "", error));
+    }
+
+    @Test
+    void anEndlessLineIsTheLastEvent() {
+        feed(watch(false), 200, ByteString.copyFrom(new byte[(64 << 20) + 2]), (64 << 20) + 1);
+
+        assertThat(events).map(ObjectHead::name).containsExactly("an event can't be read");
+    }
+
+    @Test
+    void aQueueThatOverflowsFails() {
+        var queue = new WatchQueue();
+        for (int i = 0; i <= WatchQueue.MAX_EVENTS; i++) {
+            queue.changed(null, new ObjectHead("ADDED", "a", "", "1", ""));
+        }
+
+        assertThatThrownBy(() -> queue.await(_ -> true, Duration.ZERO))
+                .hasMessageEndingWith("were not read");
     }
 
     @Test
