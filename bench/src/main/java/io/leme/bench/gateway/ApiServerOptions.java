@@ -23,8 +23,9 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
         List<String> kubeconfigs = line.all("--kubeconfig");
         List<String> commands = line.all("--start-with");
         List<String> idLists = line.all("--server-pid");
-        line.exclude("--start-with", "--server-pid");
-        line.need("--kubeconfig", "--server-pid", "--start-with");
+        BenchCommand.require(
+                commands.isEmpty() || idLists.isEmpty(),
+                "--start-with and --server-pid exclude each other");
         if (kubeconfigs.size() == 1 && !idLists.isEmpty()) {
             idLists = List.of(String.join(",", idLists));
         }
@@ -62,15 +63,16 @@ record ApiServerOptions(CommandLine line) implements BenchCommand {
     }
 
     private void requireOneForEachServer(String flag, List<String> values) {
-        if (!values.isEmpty() && values.size() != line.all("--kubeconfig").size()) {
-            line.problem(flag + " is needed once for each --kubeconfig");
-        }
+        int servers = line.all("--kubeconfig").size();
+        BenchCommand.require(
+                values.isEmpty() || values.size() == servers,
+                flag + (servers == 0 ? " needs" : " is needed once for each") + " --kubeconfig");
     }
 
     private static List<Long> ids(String list) {
-        if (!list.matches("\\d{1,18}(,\\d{1,18})*")) {
-            throw new IllegalArgumentException("--server-pid takes process ids, not " + list);
-        }
+        BenchCommand.require(
+                list.matches("\\d{1,18}(,\\d{1,18})*"),
+                "--server-pid takes process ids, not " + list);
         return Arrays.stream(list.split(",")).map(Long::valueOf).toList();
     }
 

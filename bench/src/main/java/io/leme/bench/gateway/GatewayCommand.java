@@ -73,8 +73,8 @@ public record GatewayCommand(CommandLine line) implements BenchCommand {
     private void checkFlags() {
         requirePositive("--rounds", "--duration", "--connections", "--streams", "--watched-writes");
         requirePositive("--pods", "--watchers", "--small-pods", "--large-pods", "--custom-objects");
-        requireNotNegative("--patch-watchers", "--warm-up", "--ramp", "--idle");
-        line.number("--pod-bytes", ReplicaSetPods.MIN_BYTES, MAX_POD_BYTES);
+        requireNotNegative("--patch-watchers", "--warm-up", "--ramp");
+        requireBetween("--pod-bytes", ReplicaSetPods.MIN_BYTES, MAX_POD_BYTES);
     }
 
     private String sizes(Group group) {

@@ -2,6 +2,7 @@ package io.leme.bench.gateway;
 
 import static io.leme.testbed.body.DeploymentPods.scattered;
 
+import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.body.BenchNamespace;
@@ -54,9 +55,9 @@ final class LoadSession {
     record Shape(HttpProtocol protocol, int connections, int streams) {
         static Shape of(CommandLine line) {
             HttpProtocol protocol = HttpProtocol.of(line.text("--http"));
-            if (protocol == HttpProtocol.HTTP_1_1 && line.number("--streams") > 1) {
-                line.problem("--streams", "needs --http 2");
-            }
+            BenchCommand.require(
+                    protocol == HttpProtocol.HTTP_2 || line.number("--streams") <= 1,
+                    "--streams above 1 needs --http 2");
             return new Shape(protocol, line.number("--connections"), line.number("--streams"));
         }
     }

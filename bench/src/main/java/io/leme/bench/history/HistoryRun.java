@@ -39,9 +39,9 @@ public record HistoryRun(CommandLine line) implements BenchCommand {
         requireNotNegative("--warm-up");
         var size =
                 new WrittenHistory.Size(
-                        line.number("--pods", 2, Integer.MAX_VALUE),
+                        requireBetween("--pods", 2, Integer.MAX_VALUE),
                         line.longNumber("--changes"),
-                        line.number("--turnover", 0, 25));
+                        requireBetween("--turnover", 0, 25));
         try (var closer = new Closer()) {
             Optional<Path> kept = line.path("--keep");
             Path root =

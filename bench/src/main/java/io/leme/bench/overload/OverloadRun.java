@@ -57,7 +57,7 @@ public final class OverloadRun implements BenchCommand {
         this.line = line;
         this.amounts = amounts;
         this.measuresHeap = measuresHeap;
-        this.protocols = line.list("--http", HttpProtocol::of);
+        this.protocols = line.list("--http").stream().map(HttpProtocol::of).toList();
         requirePositive("--rounds", "--pods", "--keys");
     }
 

@@ -44,17 +44,27 @@ public interface BenchCommand {
         return new Phases(line().seconds("--warm-up"), line().seconds("--duration"));
     }
 
+    /// Refuses values that are well-formed but can't be used. Unlike a usage error, that ends the
+    /// command with exit code 1.
+    static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+
     /// Refuses a number or a duration that is not above 0.
     default void requirePositive(String... flags) {
-        Stream.of(flags)
-                .filter(flag -> seconds(flag) <= 0)
-                .forEach(flag -> line().problem(flag, "must be above 0"));
+        Stream.of(flags).forEach(flag -> require(seconds(flag) > 0, flag + " must be above 0"));
     }
 
     default void requireNotNegative(String... flags) {
-        Stream.of(flags)
-                .filter(flag -> seconds(flag) < 0)
-                .forEach(flag -> line().problem(flag, "must be at least 0"));
+        Stream.of(flags).forEach(flag -> require(seconds(flag) >= 0, flag + " must be at least 0"));
+    }
+
+    default int requireBetween(String flag, int min, int max) {
+        int number = line().number(flag);
+        require(number >= min && number <= max, flag + " must be from " + min + " to " + max);
+        return number;
     }
 
     default double seconds(String flag) {
@@ -67,9 +77,10 @@ public interface BenchCommand {
     default <T extends Enum<T>> List<T> scenarios(Class<T> type, Predicate<T> inAll) {
         List<String> names = line().list("--scenarios");
         List<String> known = EnumSet.allOf(type).stream().map(Enum::toString).toList();
-        if (!names.stream().allMatch(name -> name.equals("all") || known.contains(name))) {
-            line().problem("--scenarios", "may name only " + known + " and all");
-        }
+        require(
+                names.stream().allMatch(name -> name.equals("all") || known.contains(name)),
+                "--scenarios: %s may name only %s and all"
+                        .formatted(String.join(",", names), known));
         Predicate<T> all = inAll.and(_ -> names.contains("all"));
         return EnumSet.allOf(type).stream()
                 .filter(all.or(one -> names.contains(one.toString())))

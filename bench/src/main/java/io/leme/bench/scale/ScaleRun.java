@@ -41,22 +41,22 @@ public final class ScaleRun implements BenchCommand {
 
     public ScaleRun(CommandLine line) {
         this.line = line;
-        int nodes = line.number("--nodes", 1, MAX_NODES);
-        int podsPerNode = line.number("--pods-per-node", 1, MAX_PODS / nodes);
-        line.number("--steps", 1, nodes);
-        line.number("--pod-bytes", ReplicaSetPods.MIN_BYTES, Integer.MAX_VALUE);
+        int nodes = requireBetween("--nodes", 1, MAX_NODES);
+        int podsPerNode = requireBetween("--pods-per-node", 1, MAX_PODS / nodes);
+        requireBetween("--steps", 1, nodes);
+        requireBetween("--pod-bytes", ReplicaSetPods.MIN_BYTES, Integer.MAX_VALUE);
         requirePositive("--deployments", "--duration");
         requirePositive("--lease-interval", "--node-status-interval", "--list-interval");
         requireNotNegative("--turnover", "--node-lists", "--ramp");
         int mounted = Math.min(podsPerNode, line.number("--deployments"));
-        if (2 + 2 * Math.ceilDiv(mounted * line.number("--watched-percent", 0, 100), 100)
-                > MAX_WATCHES_OF_A_NODE) {
-            line.problem(
-                    "--pods-per-node and --watched-percent make more than "
-                            + MAX_WATCHES_OF_A_NODE
-                            + " watches on the connection of a node");
-        }
-        line.need("--kubeconfig", "--server-pid");
+        int watched = Math.ceilDiv(mounted * requireBetween("--watched-percent", 0, 100), 100);
+        BenchCommand.require(
+                2 + 2 * watched <= MAX_WATCHES_OF_A_NODE,
+                "--pods-per-node and --watched-percent make more than %d watches of a node"
+                        .formatted(MAX_WATCHES_OF_A_NODE));
+        BenchCommand.require(
+                line.isGiven("--kubeconfig") || line.list("--server-pid", Long::valueOf).isEmpty(),
+                "--server-pid needs --kubeconfig");
     }
 
     @Override

@@ -33,9 +33,10 @@ public record DeploymentRun(CommandLine line) implements BenchCommand {
 
     public int run() throws IOException, InterruptedException {
         requirePositive("--nodes", "--deployments", "--replicas", "--rounds");
-        if (line.count("--resets") > 0) {
-            line.exclude("--resets", "--kubeconfig");
-        }
+        requireNotNegative("--resets");
+        BenchCommand.require(
+                line.number("--resets") == 0 || !line.isGiven("--kubeconfig"),
+                "--resets and --kubeconfig exclude each other");
         var table = new SpreadTable();
         if (line.isGiven("--kubeconfig")) {
             var endpoint = ApiEndpoint.read(Path.of(line.text("--kubeconfig")));
