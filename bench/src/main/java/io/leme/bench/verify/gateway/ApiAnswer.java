@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
-import java.util.List;
 
 /// The response to a request.
 ///
@@ -19,11 +18,6 @@ record ApiAnswer(long invoked, long returned, int code, JsonNode body) {
         } catch (IOException _) {
             return MissingNode.getInstance();
         }
-    }
-
-    /// The complete events of a watch.
-    static List<JsonNode> parseLines(String text) {
-        return text.lines().map(ApiAnswer::parse).filter(JsonNode::isObject).toList();
     }
 
     boolean succeeded() {

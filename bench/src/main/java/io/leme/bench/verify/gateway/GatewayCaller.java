@@ -5,24 +5,25 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.bench.verify.Guarantee;
 import io.leme.bench.verify.RoundContext;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.FaultyGateway;
+import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiEndpoint;
+import io.leme.testbed.http.ApiResponse;
+import io.leme.testbed.http.ObjectHead;
+import io.leme.testbed.http.OutgoingRequest;
+import io.netty.handler.codec.http.HttpMethod;
 import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.List;
+import java.util.Queue;
 import java.util.UUID;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 
 /// Sends the requests of one user to one gateway.
 ///
 /// Thread-safe.
-@SuppressWarnings("JdkObsolete") // The HTTP client's thread appends while a caller reads.
 final class GatewayCaller {
     static final String RBAC = "/apis/rbac.authorization.k8s.io/v1/namespaces/";
     static final String ADMINISTRATOR = "administrator";
@@ -38,17 +39,27 @@ final class GatewayCaller {
 
     private static final String SECRET = UUID.randomUUID().toString();
 
-    private final FaultyGateway gateway;
-    private final HttpClient http;
-    private final String user;
+    private final String gateway;
+    private final ApiCaller user;
+    private final ApiCaller tenant;
     private final RoundContext round;
     private volatile Duration timeout = TIMEOUT;
 
-    GatewayCaller(FaultyGateway gateway, HttpClient http, String user, RoundContext round) {
+    private GatewayCaller(String gateway, ApiCaller user, ApiCaller tenant, RoundContext round) {
         this.gateway = gateway;
-        this.http = http;
         this.user = user;
+        this.tenant = tenant;
         this.round = round;
+    }
+
+    /// @param closer ends the connections
+    static GatewayCaller ofAdministrator(FaultyGateway gateway, RoundContext round, Closer closer)
+            throws IOException, InterruptedException {
+        ApiEndpoint server = gateway.server().endpoint();
+        ApiCaller user = closer.add(server.withToken(tokenOf(ADMINISTRATOR)).connect());
+        ApiCaller tenant = closer.add(server.withToken(tokenOf(TENANT)).connect());
+        return new GatewayCaller(
+                gateway.toString(), user.reconnecting(), tenant.reconnecting(), round);
     }
 
     static String tokenOf(String user) {
@@ -57,11 +68,11 @@ final class GatewayCaller {
 
     /// A new caller of the same gateway.
     GatewayCaller asTenant() {
-        return new GatewayCaller(gateway, http, TENANT, round);
+        return new GatewayCaller(gateway, tenant, tenant, round);
     }
 
     String gateway() {
-        return gateway.toString();
+        return gateway;
     }
 
     ApiAnswer get(String path) throws InterruptedException {
@@ -70,15 +81,17 @@ final class GatewayCaller {
 
     /// @param body JSON, in which single quotes stand for double ones; a merge patch for `PATCH`
     ApiAnswer send(String method, String path, String body) throws InterruptedException {
-        String type = method.equals("PATCH") ? "application/merge-patch+json" : "application/json";
-        HttpRequest.Builder request = request(path).header("Content-Type", type);
-        request.method(method, HttpRequest.BodyPublishers.ofString(body.replace('\'', '"')));
-        var received = new StringBuffer();
+        String json = body.replace('\'', '"');
+        OutgoingRequest request =
+                method.equals("PATCH")
+                        ? OutgoingRequest.mergePatch(path, json)
+                        : OutgoingRequest.of(
+                                HttpMethod.valueOf(method), path, json.getBytes(UTF_8));
         long invoked = System.nanoTime();
-        int code = exchange(request, timeout, received);
+        ApiResponse received = exchange(request);
         long returned = System.nanoTime();
-        JsonNode response = ApiAnswer.parse(code == 0 ? "" : received.toString());
-        var answer = new ApiAnswer(invoked, returned, code, response);
+        JsonNode response = ApiAnswer.parse(received.text());
+        var answer = new ApiAnswer(invoked, returned, received.status(), response);
         timeout = returned - invoked >= TIMEOUT.toNanos() ? PATIENT_TIMEOUT : TIMEOUT;
         round.latencies().add(invoked, returned, answer.isDecided());
         if (answer.isUnexpected()) {
@@ -88,49 +101,40 @@ final class GatewayCaller {
         return answer;
     }
 
-    /// Returns the events of a watch, or the Status of its refusal, when it has ended or broken.
-    ///
-    /// @param path without `watch` and `timeoutSeconds`, with other parameters
-    List<JsonNode> watch(String path, int seconds) throws InterruptedException {
-        var received = new StringBuffer();
-        String watch = path + "&watch=true&timeoutSeconds=" + seconds;
-        stream(watch, timeout.plusSeconds(seconds), received);
-        return ApiAnswer.parseLines(received.toString());
-    }
-
-    /// Appends a response as it arrives, until it ends or breaks, or until the limit is over.
-    void stream(String path, Duration limit, StringBuffer received) throws InterruptedException {
-        var _ = exchange(request(path), limit, received);
-    }
-
-    private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(gateway.url().resolve(path))
-                .header("Authorization", "Bearer " + tokenOf(user));
-    }
-
     /// An interrupted request counts as unanswered, because it may have an effect.
-    ///
-    /// @return the status code; 0 if there is no complete response
-    private int exchange(HttpRequest.Builder request, Duration limit, StringBuffer received)
-            throws InterruptedException {
+    private ApiResponse exchange(OutgoingRequest request) throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
-        Consumer<byte[]> append = bytes -> received.append(new String(bytes, UTF_8));
-        var pending =
-                http.sendAsync(
-                        request.build(),
-                        HttpResponse.BodyHandlers.ofByteArrayConsumer(
-                                part -> part.ifPresent(append)));
         try {
-            return pending.get(limit.toMillis(), TimeUnit.MILLISECONDS).statusCode();
-        } catch (ExecutionException | TimeoutException _) {
-            return 0;
-        } catch (InterruptedException _) {
+            return user.attempt(request, timeout);
+        } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return 0;
+            return ApiResponse.none(e, 0);
+        }
+    }
+
+    /// Passes on the events of a watch, or the Status of its refusal, when it has ended, broken or
+    /// been interrupted.
+    ///
+    /// @param path without `watch` and `timeoutSeconds`, with other parameters
+    void watch(String path, int seconds, Consumer<JsonNode> receiver) throws InterruptedException {
+        Queue<JsonNode> events = new ConcurrentLinkedQueue<>();
+        String watch = path + "&watch=true&timeoutSeconds=" + seconds;
+        try {
+            stream(watch, timeout.plusSeconds(seconds), events);
         } finally {
-            pending.cancel(true);
+            events.forEach(receiver);
+        }
+    }
+
+    /// Adds the events of a watch as they arrive, or the Status of its refusal, until it ends or
+    /// breaks, or until the limit is over.
+    void stream(String path, Duration limit, Queue<JsonNode> events) throws InterruptedException {
+        Consumer<ObjectHead> add = event -> events.add(ApiAnswer.parse(event.json()));
+        ApiResponse end = user.stream(OutgoingRequest.get(path), limit, add);
+        if (end.bytes() > 0) {
+            events.add(ApiAnswer.parse(end.text()));
         }
     }
 

@@ -11,11 +11,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 
 /// Restores the store under running gateways, without a bump of its revision. Each must forget the
 /// lost objects and grants, follow later changes, and tell its watchers.
-@SuppressWarnings("JdkObsolete") // The HTTP client's thread appends while the check reads.
 record GatewayRestoreCheck(List<GatewayCaller> gateways, RoundContext round) {
     private static final String MAPS = "/api/v1/namespaces/default/configmaps";
     private static final String KEYS = "/kv/default/";
@@ -67,8 +67,8 @@ record GatewayRestoreCheck(List<GatewayCaller> gateways, RoundContext round) {
         List<Watcher> watchers = new ArrayList<>();
         for (GatewayCaller each : gateways) {
             requireOfTenant(each, MAPS, 200, " ignores a grant");
-            watchers.add(new Watcher(each, MAPS, listed, new StringBuffer()));
-            watchers.add(new Watcher(each, KEYS, listed, new StringBuffer()));
+            watchers.add(new Watcher(each, MAPS, listed, new ConcurrentLinkedQueue<>()));
+            watchers.add(new Watcher(each, KEYS, listed, new ConcurrentLinkedQueue<>()));
         }
         for (Watcher each : watchers) {
             round.newClients().repeat(each::resume);
@@ -89,29 +89,24 @@ record GatewayRestoreCheck(List<GatewayCaller> gateways, RoundContext round) {
     }
 
     /// Resumes its watch after each break, as clients do, until it gets 410.
-    private record Watcher(GatewayCaller caller, String path, long listed, StringBuffer received) {
+    private record Watcher(GatewayCaller caller, String path, long listed, Queue<JsonNode> lines) {
         void resume() throws InterruptedException {
             long last = revision();
             String start = path.equals(KEYS) ? "from=" + (last + 1) : "resourceVersion=" + last;
             if (!hasExpired()) {
                 // The limit must not end a watch that has gone silent.
-                caller.stream(path + "?watch=1&" + start, Duration.ofDays(1), received);
-                received.append('\n');
+                caller.stream(path + "?watch=1&" + start, Duration.ofDays(1), lines);
             }
             Thread.sleep(Polling.NORMAL);
         }
 
         long revision() {
             String field = path.equals(KEYS) ? "/revision" : "/object/metadata/resourceVersion";
-            return lines().mapToLong(line -> line.at(field).asLong()).reduce(listed, Math::max);
+            return lines.stream().mapToLong(line -> line.at(field).asLong()).reduce(listed, Math::max);
         }
 
         boolean hasExpired() {
-            return lines().anyMatch(line -> line.findPath("code").asInt() == 410);
-        }
-
-        private Stream<JsonNode> lines() {
-            return ApiAnswer.parseLines(received.toString()).stream();
+            return lines.stream().anyMatch(line -> line.findPath("code").asInt() == 410);
         }
 
         @Override

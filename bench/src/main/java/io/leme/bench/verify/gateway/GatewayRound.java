@@ -29,7 +29,6 @@ import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -94,10 +93,10 @@ public record GatewayRound(
             LocalCluster cluster, List<FaultyGateway> gateways, RoundContext round, Closer closer)
             throws IOException, InterruptedException {
         var objects = Recording.ofStore(round, cluster::members);
-        HttpClient http = gateways.getFirst().server().endpoint().jdkClient(Optional.empty());
-        closer.add("HTTP client", http::shutdownNow);
         var callers = new ArrayList<GatewayCaller>();
-        gateways.forEach(each -> callers.add(new GatewayCaller(each, http, ADMINISTRATOR, round)));
+        for (FaultyGateway each : gateways) {
+            callers.add(GatewayCaller.ofAdministrator(each, round, closer));
+        }
         GatewayTraffic.prepare(callers, round);
         if (round.hasViolations()) {
             return "2 gateways";

@@ -101,9 +101,7 @@ final class ListWatchClient {
 
     private void watch(String query) throws InterruptedException {
         int seconds = 1 + random.nextInt(MAX_WATCH_SECONDS);
-        nextGateway()
-                .watch(path(query + "&allowWatchBookmarks=true"), seconds)
-                .forEach(this::receive);
+        nextGateway().watch(path(query + "&allowWatchBookmarks=true"), seconds, this::receive);
     }
 
     private void receive(JsonNode event) {

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
@@ -116,8 +117,23 @@ public final class ApiCaller implements AutoCloseable {
     /// Sends a request, and returns however it ends. A timeout or an interrupt cancels it.
     public ApiResponse attempt(OutgoingRequest request, Duration timeout)
             throws InterruptedException {
+        return await(request, timeout, ended -> new ResponseReader(Integer.MAX_VALUE, ended));
+    }
+
+    /// Like [#attempt], for a watch in JSON, whose events are passed on as they arrive.
+    public ApiResponse stream(
+            OutgoingRequest request, Duration timeout, Consumer<ObjectHead> events)
+            throws InterruptedException {
+        return await(request, timeout, ended -> new WatchReader(false, events, ended));
+    }
+
+    private ApiResponse await(
+            OutgoingRequest request,
+            Duration timeout,
+            Function<Consumer<ApiResponse>, ResponseReader> reader)
+            throws InterruptedException {
         var response = new CompletableFuture<ApiResponse>();
-        Runnable cancel = send(0, request, Integer.MAX_VALUE, response::complete);
+        Runnable cancel = start(0, request, reader.apply(response::complete));
         try {
             return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException _) {

@@ -4,7 +4,6 @@ import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
-import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.testbed.load.Target;
 import io.netty.handler.ssl.SslContext;
@@ -12,9 +11,7 @@ import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.HashMap;
 import java.util.List;
@@ -137,18 +134,6 @@ public record ApiEndpoint(
         }
         client.ifPresent(own -> builder.keyManager(own.key(), own.chain()));
         return builder.build();
-    }
-
-    /// Creates a client of the JDK, which can cancel one request of a connection when it times out.
-    public HttpClient jdkClient(Optional<Identity> identity) throws IOException {
-        try {
-            return HttpClient.newBuilder()
-                    .proxy(HttpClient.Builder.NO_PROXY)
-                    .sslContext(ClientTls.of(trust.authorities(), identity))
-                    .build();
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
     }
 
     /// Without the brackets of an IPv6 address.

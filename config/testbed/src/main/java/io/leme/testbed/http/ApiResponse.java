@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -18,6 +19,10 @@ import java.util.Optional;
 /// @param failure why there is no complete response
 public record ApiResponse(int status, ByteBuf body, long bytes, Optional<Throwable> failure) {
     private static final ObjectMapper JSON = new ObjectMapper();
+
+    public static ApiResponse none(Throwable cause, long receivedBytes) {
+        return new ApiResponse(0, Unpooled.EMPTY_BUFFER, receivedBytes, Optional.of(cause));
+    }
 
     public boolean succeeded() {
         return status / 100 == 2;

@@ -43,7 +43,7 @@ sealed class ResponseReader permits WatchReader {
     }
 
     final void failed(Throwable cause) {
-        end(new ApiResponse(0, Unpooled.EMPTY_BUFFER, bytes, Optional.of(cause)));
+        end(ApiResponse.none(cause, bytes));
     }
 
     void end(ApiResponse response) {
