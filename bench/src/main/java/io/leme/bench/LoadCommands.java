@@ -2,6 +2,7 @@ package io.leme.bench;
 
 import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
@@ -10,7 +11,6 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Target;
-import io.leme.testbed.load.WatchStreams;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;

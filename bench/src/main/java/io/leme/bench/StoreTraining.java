@@ -1,6 +1,7 @@
 package io.leme.bench;
 
 import io.leme.testbed.cluster.ClusterLeader;
+import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
@@ -9,7 +10,6 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.WatchStreams;
 import io.leme.wire.rpc.SnapshotRequest;
 import java.time.Duration;
 import java.util.List;

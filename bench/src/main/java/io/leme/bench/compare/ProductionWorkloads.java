@@ -1,6 +1,7 @@
 package io.leme.bench.compare;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.FixedCountRun;
 import io.leme.testbed.load.GrpcLoad;
@@ -11,7 +12,6 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.WatchStreams;
 import io.leme.testbed.report.Figure;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.leme.bench.compare;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.FixedCountRun;
 import io.leme.testbed.load.KeyGenerator;
@@ -10,7 +11,6 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Meter;
 import io.leme.testbed.load.Phases;
-import io.leme.testbed.load.WatchStreams;
 import io.leme.testbed.report.Figure;
 import io.leme.wire.rpc.WatchCreateRequest;
 import java.time.Duration;

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,7 @@ public final class ApiCaller implements AutoCloseable {
             throws IOException, InterruptedException {
         List<ApiChannel.Route> routes = new ArrayList<>();
         for (ApiEndpoint server : servers) {
-            routes.add(new ApiChannel.Route(server, protocol, server.tls(protocol)));
+            routes.add(new ApiChannel.Route(server, protocol, Optional.of(server.tls(protocol))));
         }
         int threads = Math.min(connections, Runtime.getRuntime().availableProcessors());
         return new ApiCaller(ApiChannel.newLoops(threads), true, connections, slotsEach)

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.IoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.epoll.Epoll;
@@ -34,37 +35,57 @@ import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/// One connection. Requests wait for its TLS handshake. With HTTP/2 it has the windows of Go's
-/// client, and each stream is a channel that looks like a connection of HTTP/1.1.
+/// One connection. Requests wait for its TLS handshake. Each stream of HTTP/2 is a channel that
+/// looks like a connection of HTTP/1.1.
 ///
 /// Threads: any.
 final class ApiChannel {
     private static final int MAX_LINE_BYTES = 4096;
     private static final int MAX_HEADER_BYTES = 10 << 20;
     private static final int MAX_CHUNK_BYTES = 64 << 10;
+
+    /// Both windows are those of Go's client of HTTP/2.
     private static final int STREAM_WINDOW_BYTES = 4 << 20;
+
     private static final int CONNECTION_WINDOW_BYTES = 1 << 30;
 
     private final Route route;
-    private final Channel socket =
-            Epoll.isAvailable() ? new EpollSocketChannel() : new NioSocketChannel();
-    private final Exchanges exchanges = new Exchanges();
+    private final Channel socket;
+    private final Exchanges exchanges;
     private final Promise<Channel> connected;
     private final Promise<Channel> secured;
     private volatile boolean goingAway;
 
     /// All that is needed to make a connection.
-    record Route(ApiEndpoint endpoint, HttpProtocol protocol, SslContext tls) {}
+    ///
+    /// @param tls absent for plaintext
+    /// @param windowBytes of each stream
+    record Route(
+            ApiEndpoint endpoint,
+            HttpProtocol protocol,
+            Optional<SslContext> tls,
+            int windowBytes) {
+        Route(ApiEndpoint endpoint, HttpProtocol protocol, Optional<SslContext> tls) {
+            this(endpoint, protocol, tls, STREAM_WINDOW_BYTES);
+        }
+    }
 
     /// Begins to connect.
     ApiChannel(Route route, EventLoopGroup loops) {
         this.route = route;
+        var loop = (IoEventLoop) loops.next();
+        this.socket =
+                loop.isIoType(NioIoHandler.class)
+                        ? new NioSocketChannel()
+                        : new EpollSocketChannel();
+        this.exchanges = new Exchanges();
         socket.config().setOption(ChannelOption.TCP_NODELAY, true);
-        var _ = loops.register(socket);
+        var _ = loop.register(socket);
         this.connected = socket.eventLoop().newPromise();
         this.secured = socket.eventLoop().newPromise();
         socket.eventLoop().execute(this::connect);
@@ -79,36 +100,45 @@ final class ApiChannel {
 
     private void connect() {
         ApiEndpoint server = route.endpoint;
-        SslHandler tls = route.tls.newHandler(socket.alloc(), server.serverName(), server.port());
-        socket.pipeline().addLast(tls).addLast(codec()).addLast(exchanges);
-        var _ =
-                tls.handshakeFuture()
-                        .addListener(result -> {
-                            if (!result.isSuccess()) {
-                                refuse("the TLS handshake failed: " + result.cause());
-                            } else if (route.protocol == HttpProtocol.HTTP_1_1) {
-                                secured.trySuccess(socket);
-                            } else if (route.protocol
-                                    .alpnName()
-                                    .equals(tls.applicationProtocol())) {
-                                // No initial setting enlarges the window of the connection.
-                                var _ =
-                                        socket.write(
-                                                new DefaultHttp2WindowUpdateFrame(
-                                                        CONNECTION_WINDOW_BYTES));
-                                secured.trySuccess(socket);
-                            } else {
-                                refuse("the server does not support HTTP/2");
-                            }
-                        });
+        route.tls.ifPresent(this::addTls);
+        socket.pipeline().addLast(codec()).addLast(exchanges);
         ChannelFuture dialled = socket.connect(new InetSocketAddress(server.host(), server.port()));
         var _ =
                 dialled.addListener(result -> {
                     if (!result.isSuccess()) {
                         refuse("no connection: " + result.cause());
+                    } else if (route.tls.isEmpty()) {
+                        // Later, because the codec has yet to send its preface.
+                        socket.eventLoop().execute(this::admitRequests);
                     }
                     connected.trySuccess(socket);
                 });
+    }
+
+    private void addTls(SslContext context) {
+        ApiEndpoint server = route.endpoint;
+        SslHandler tls = context.newHandler(socket.alloc(), server.serverName(), server.port());
+        socket.pipeline().addLast(tls);
+        var handshake = tls.handshakeFuture();
+        var _ =
+                handshake.addListener(result -> {
+                    if (!result.isSuccess()) {
+                        refuse("the TLS handshake failed: " + result.cause());
+                    } else if (route.protocol == HttpProtocol.HTTP_1_1
+                            || route.protocol.alpnName().equals(tls.applicationProtocol())) {
+                        admitRequests();
+                    } else {
+                        refuse("the server does not support HTTP/2");
+                    }
+                });
+    }
+
+    private void admitRequests() {
+        if (route.protocol == HttpProtocol.HTTP_2) {
+            // No initial setting enlarges the window of the connection.
+            var _ = socket.write(new DefaultHttp2WindowUpdateFrame(CONNECTION_WINDOW_BYTES));
+        }
+        secured.trySuccess(socket);
     }
 
     private ChannelHandler[] codec() {
@@ -120,7 +150,7 @@ final class ApiChannel {
         var settings = new Http2Settings().pushEnabled(false).maxHeaderListSize(MAX_HEADER_BYTES);
         var frames =
                 Http2FrameCodecBuilder.forClient()
-                        .initialSettings(settings.initialWindowSize(STREAM_WINDOW_BYTES))
+                        .initialSettings(settings.initialWindowSize(route.windowBytes))
                         // Delays requests above the server's limit instead of failing them.
                         .encoderEnforceMaxConcurrentStreams(true)
                         // Watches would keep a closed connection open.
@@ -219,6 +249,7 @@ final class ApiChannel {
                 channel = stream.getNow();
                 channel.pipeline().addLast(new Http2StreamFrameToHttpObjectCodec(false), this);
             }
+            reader.sentOn(channel);
             request.writeTo(channel, route.endpoint);
         }
 
@@ -240,7 +271,12 @@ final class ApiChannel {
             if (message instanceof HttpContent content) {
                 readers.element().read(content.content());
             }
-            if (message instanceof LastHttpContent) {
+            if (message instanceof LastHttpContent last) {
+                readers.element()
+                        .endsWith(
+                                last instanceof HttpResponse head
+                                        ? head.headers()
+                                        : last.trailingHeaders());
                 readers.remove().completed();
             }
         }

@@ -21,7 +21,7 @@ import java.util.Optional;
 /// Address of an API server, and the credentials of a client.
 ///
 /// @param name of the cluster, in the kubeconfig
-/// @param url begins with `https`; its path precedes that of each request
+/// @param url its path precedes that of each request
 /// @param headers of each request, such as `authorization`, with names in lower case
 public record ApiEndpoint(
         String name,
@@ -34,12 +34,6 @@ public record ApiEndpoint(
     /// @param authorities absent if the server is not verified; an empty list for the system's
     /// @param serverName expected in the certificate; empty for the host of the URL
     public record ServerTrust(Optional<List<X509Certificate>> authorities, String serverName) {}
-
-    public ApiEndpoint {
-        if (!"https".equals(url.getScheme()) || url.getHost() == null) {
-            throw new IllegalArgumentException("an API server has an https URL, not " + url);
-        }
-    }
 
     /// Reads the current context of a kubeconfig.
     public static ApiEndpoint read(Path kubeconfig) throws IOException {
@@ -56,12 +50,13 @@ public record ApiEndpoint(
                     && (config.userHas("client-key") || config.userHas("client-key-data"))) {
                 throw new IllegalArgumentException("a client key needs its certificate");
             }
+            URI url = URI.create(cluster.server().toString());
+            if (!"https".equals(url.getScheme()) || url.getHost() == null) {
+                throw new IllegalArgumentException("an API server has an https URL, not " + url);
+            }
+            var trust = new ServerTrust(cluster.authorities(), cluster.serverName());
             return new ApiEndpoint(
-                            config.clusterName(),
-                            URI.create(cluster.server().toString()),
-                            new ServerTrust(cluster.authorities(), cluster.serverName()),
-                            user.identity().get(),
-                            Map.of())
+                            config.clusterName(), url, trust, user.identity().get(), Map.of())
                     .with("authorization", user.authorization().value());
         } catch (ConfigFileException invalid) {
             throw new IOException(invalid.getMessage(), invalid);

@@ -16,7 +16,8 @@ import io.netty.handler.codec.http.HttpVersion;
 ///
 /// @param path with the query
 /// @param body empty for none; not copied
-/// @param complete false if only the first half of the body is ever sent
+/// @param complete false if the request never ends; then only the first half of the body is sent,
+///   unless it begins a stream of gRPC
 @SuppressWarnings("ArrayRecordComponent")
 public record OutgoingRequest(
         HttpMethod method,
@@ -27,6 +28,8 @@ public record OutgoingRequest(
         boolean complete) {
     public static final String PROTOBUF = "application/vnd.kubernetes.protobuf";
     public static final String TABLE = "application/json;as=Table;v=v1;g=meta.k8s.io";
+
+    static final String GRPC = "application/grpc";
 
     private static final String CONTENT_TYPE = "application/json";
     private static final String PROTOBUF_OR_JSON = PROTOBUF + "," + CONTENT_TYPE;
@@ -101,10 +104,13 @@ public record OutgoingRequest(
         var fields = head.headers().set("host", server.url().getRawAuthority());
         fields.set("accept", accept).set("user-agent", "leme-bench");
         server.headers().forEach(fields::set);
-        if (body.length > 0) {
+        boolean grpc = contentType.equals(GRPC);
+        if (grpc) {
+            fields.set("content-type", contentType).set("te", "trailers");
+        } else if (body.length > 0) {
             fields.set("content-type", contentType).setInt("content-length", body.length);
         }
-        ByteBuf sent = Unpooled.wrappedBuffer(body, 0, complete ? body.length : body.length / 2);
+        ByteBuf sent = Unpooled.wrappedBuffer(body, 0, body.length / (complete || grpc ? 1 : 2));
         if (complete) {
             var whole =
                     new DefaultFullHttpRequest(

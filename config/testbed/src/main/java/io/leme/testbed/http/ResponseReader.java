@@ -3,6 +3,8 @@ package io.leme.testbed.http;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +13,7 @@ import java.util.function.Consumer;
 /// Collects the beginning of one response, and reports its end once.
 ///
 /// Threads: the event loop of its connection.
-sealed class ResponseReader permits WatchReader {
+sealed class ResponseReader permits WatchReader, StoreWatchReader {
     private final int keptBytes;
     private final Consumer<ApiResponse> ended;
     private final List<byte[]> kept = new ArrayList<>(1);
@@ -23,6 +25,12 @@ sealed class ResponseReader permits WatchReader {
         this.keptBytes = keptBytes;
         this.ended = ended;
     }
+
+    /// @param channel the socket with HTTP/1.1, else the stream
+    void sentOn(Channel channel) {}
+
+    /// @param fields the trailers, or the headers of a response without a body
+    void endsWith(HttpHeaders fields) {}
 
     final void began(int code) {
         status = code;

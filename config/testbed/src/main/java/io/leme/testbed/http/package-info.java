@@ -2,7 +2,8 @@
 /// describes.
 ///
 /// An [ApiCaller] sends single requests, [ApiLoad]s and [ApiWatch]es in *slots*. With HTTP/2,
-/// several slots may share a connection, as the requests of one Go client do.
+/// several slots may share a connection, as the requests of one Go client do. [WatchStreams] reads
+/// the watches of a store from the same kind of connection.
 @NullMarked
 package io.leme.testbed.http;
 

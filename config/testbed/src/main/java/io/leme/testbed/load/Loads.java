@@ -48,7 +48,7 @@ public final class Loads {
     }
 
     /// Replaces the first 8 bytes of `value` by `nanos`. The result has at least these 8 bytes.
-    static ByteString stamped(long nanos, ByteString value) {
+    public static ByteString stamped(long nanos, ByteString value) {
         byte[] stamped = Arrays.copyOf(value.toByteArray(), Math.max(Long.BYTES, value.size()));
         ByteBuffer.wrap(stamped).putLong(nanos);
         return UnsafeByteOperations.unsafeWrap(stamped);

@@ -84,14 +84,14 @@ public final class MeasurementWindow {
     }
 
     /// @throws IllegalStateException with the first failure as its cause, if there was one
-    void throwFailure(String what) {
+    public void throwFailure(String what) {
         Throwable cause = firstFailure.get();
         if (cause != null) {
             throw new IllegalStateException(what + " failed: " + cause, cause);
         }
     }
 
-    Optional<String> firstFailure() {
+    public Optional<String> firstFailure() {
         return Optional.ofNullable(firstFailure.get())
                 .map(cause ->
                         cause + (cause.getCause() == null ? "" : " (" + cause.getCause() + ")"));

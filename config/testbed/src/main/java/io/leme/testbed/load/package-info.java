@@ -1,5 +1,5 @@
-/// Paces requests and measures them. Requests to a store use plain gRPC, and [WatchStreams] reads
-/// watches directly from HTTP/2, so that no client library distorts the measurement.
+/// Paces requests and measures them. Requests to a store use plain gRPC, so that no client library
+/// distorts the measurement.
 ///
 /// A [Load] starts single requests, which [LoadDriver] sends for a given time, until it is stopped,
 /// or for a [FixedCountRun]. In a *closed loop* a fixed number of requests is in flight. In an

@@ -1,8 +1,9 @@
-package io.leme.testbed.load;
+package io.leme.testbed.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.leme.testbed.load.Loads;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.ResponseHeader;

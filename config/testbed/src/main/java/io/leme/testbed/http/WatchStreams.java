@@ -1,10 +1,25 @@
-package io.leme.testbed.load;
+package io.leme.testbed.http;
 
+import static io.leme.testbed.http.OutgoingRequest.GRPC;
+
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Measurement;
+import io.leme.testbed.load.MeasurementWindow;
+import io.leme.testbed.load.Phases;
 import io.leme.wire.rpc.WatchCreateRequest;
-import io.netty.channel.Channel;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http.HttpMethod;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -17,8 +32,10 @@ import java.util.stream.IntStream;
 /// and keeps the first failure. One thread calls its methods.
 public final class WatchStreams implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int WINDOW_BYTES = 1 << 20;
 
-    private final List<Channel> channels = new ArrayList<>();
+    private final List<ApiChannel> channels = new ArrayList<>();
+    private final List<StoreWatchReader> readers = new ArrayList<>();
     private final MeasurementWindow window = new MeasurementWindow();
     private final LongConsumer revisions;
     private long created;
@@ -80,9 +97,10 @@ public final class WatchStreams implements AutoCloseable {
                 var own =
                         IntStream.iterate(i, n -> n < watchers, n -> n + streams)
                                 .mapToObj(requests);
-                var stream =
-                        new RawWatchStream(connections.endpoint(i), own.toList(), responses, this);
-                channels.add(stream.connect(connections.eventLoops(), connections.tls(i)));
+                channels.add(new ApiChannel(route(connections, i), connections.eventLoops()));
+                readers.add(new StoreWatchReader(responses, this));
+                channels.getLast().send(request(own.toList()), readers.getLast());
+                channels.getLast().awaitSocket();
             }
             await("watchers were created", () -> created, watchers, TIMEOUT);
             return this;
@@ -92,8 +110,28 @@ public final class WatchStreams implements AutoCloseable {
         }
     }
 
+    private static ApiChannel.Route route(Connections connections, int number) {
+        URI url = connections.endpoint(number);
+        var trust = new ApiEndpoint.ServerTrust(Optional.of(List.of()), "");
+        var server = new ApiEndpoint("store", url, trust, Optional.empty(), Map.of());
+        return new ApiChannel.Route(
+                server, HttpProtocol.HTTP_2, connections.tls(number), WINDOW_BYTES);
+    }
+
+    private static OutgoingRequest request(List<WatchCreateRequest> watchers) {
+        ByteBuf body = Unpooled.buffer();
+        for (WatchCreateRequest create : watchers) {
+            byte[] message =
+                    WatchRequest.newBuilder().setCreateRequest(create).build().toByteArray();
+            body.writeByte(0).writeInt(message.length).writeBytes(message);
+        }
+        String path = "/" + WatchGrpc.getWatchMethod().getFullMethodName();
+        return new OutgoingRequest(
+                HttpMethod.POST, path, ByteBufUtil.getBytes(body), GRPC, GRPC, false);
+    }
+
     public void readOn() {
-        channels.forEach(each -> each.pipeline().fireUserEventTriggered(RawWatchStream.READ_ON));
+        readers.forEach(StoreWatchReader::readOn);
     }
 
     /// Begins the phases now. An operation is one event at one watcher, and its latency is measured
@@ -177,8 +215,6 @@ public final class WatchStreams implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
-        for (Channel channel : channels) {
-            var _ = channel.close();
-        }
+        channels.forEach(ApiChannel::close);
     }
 }

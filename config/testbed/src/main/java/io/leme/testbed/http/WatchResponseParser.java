@@ -1,4 +1,4 @@
-package io.leme.testbed.load;
+package io.leme.testbed.http;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.WireFormat;

@@ -1,4 +1,4 @@
-package io.leme.testbed.load;
+package io.leme.testbed.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +9,8 @@ import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Target;
 import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.WatchCreateRequest;
