@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileAttribute;
@@ -120,16 +121,25 @@ public final class DurableFiles {
         attempt("cannot list " + root, () -> tree(root).forEach(DurableFiles::sync));
     }
 
-    /// Deletes `root` and everything below it, if it exists.
+    /// Deletes `root` and everything below it, if it exists. Fails if that can't be found out.
     public static void remove(Path root) throws IOException {
-        for (Path path : Files.exists(root) ? tree(root) : List.<Path>of()) {
+        List<Path> paths;
+        try {
+            paths = tree(root);
+        } catch (NoSuchFileException _) {
+            return;
+        }
+        for (Path path : paths) {
             Files.deleteIfExists(path);
         }
     }
 
-    /// As [#remove].
+    /// As [#remove], but skips a root that can't be reached, so that a clean-up does not hide the
+    /// error that caused it.
     public static void deleteTree(Path root) {
-        attempt("cannot delete " + root, () -> remove(root));
+        if (Files.exists(root)) {
+            attempt("cannot delete " + root, () -> remove(root));
+        }
     }
 
     /// `root` and everything below it, with the content of a directory before the directory.

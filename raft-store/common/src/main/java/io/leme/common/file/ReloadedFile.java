@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -107,8 +108,9 @@ public final class ReloadedFile<T> implements Supplier<T> {
                 log.info("Reloaded {}", files.getFirst());
             }
         } catch (Exception wrong) {
-            if (!lastError.equals(wrong.getMessage())) {
-                lastError = String.valueOf(wrong.getMessage());
+            String error = Objects.requireNonNullElse(wrong.getMessage(), wrong.toString());
+            if (!error.equals(lastError)) {
+                lastError = error;
                 log.warn("Keeping the previous content of {}: {}", files.getFirst(), lastError);
             }
         }

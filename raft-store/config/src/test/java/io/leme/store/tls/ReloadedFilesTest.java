@@ -43,6 +43,17 @@ class ReloadedFilesTest {
     }
 
     @Test
+    void anErrorWithoutAMessageCausesOneWarning() {
+        var events = new ArrayDeque<SubstituteLoggingEvent>();
+        var content = ReloadedFile.startingWith("old", new ArrayDeque<String>()::pop, directory);
+        content.loggingTo(new SubstituteLogger("", events, false));
+
+        assertThat(List.of(content.latest(), content.latest())).containsOnly("old");
+
+        assertThat(events).hasSize(1);
+    }
+
+    @Test
     void aCutOffAuthorityIsSkippedAtTheStartButDropsNoneLater() throws IOException {
         String first = Files.readString(new TestCertificates(directory).authority());
         Path file = new TestCertificates(directory).authority();
