@@ -37,7 +37,7 @@ final class ArchivedManifest {
     private final BackupFile backup;
     private final LemeClient client;
     private final List<File> sources = new ArrayList<>();
-    private List<Long> writtenStamps = List.of();
+    private List<Object> writtenStamps = List.of();
     private byte[] written = {};
     private long writtenInTerm;
 
@@ -83,12 +83,17 @@ final class ArchivedManifest {
         return backup.open(sealed.get());
     }
 
-    /// The times and sizes of a file, or of all in a folder, which show a change without a read.
-    private static Stream<Long> stamps(File file) {
+    /// The attributes of a file, or of all in a folder, which show a change without a read. They
+    /// have the inode's time of change, because a copy may keep the time of modification.
+    private static Stream<Object> stamps(File file) {
         File[] children = file.listFiles();
-        return children == null
-                ? Stream.of(file.lastModified(), file.length())
-                : Stream.of(children).flatMap(ArchivedManifest::stamps);
+        try {
+            return children == null
+                    ? Stream.of(Files.readAttributes(file.toPath(), "unix:ctime,ino,size"))
+                    : Stream.of(children).flatMap(ArchivedManifest::stamps);
+        } catch (IOException _) {
+            return Stream.empty();
+        }
     }
 
     private void round() throws IOException {
@@ -100,7 +105,7 @@ final class ArchivedManifest {
             return;
         }
         long term = status == null ? 0 : status.raft().term();
-        List<Long> stamps = sources.stream().flatMap(ArchivedManifest::stamps).toList();
+        List<Object> stamps = sources.stream().flatMap(ArchivedManifest::stamps).toList();
         if (term == writtenInTerm && stamps.equals(writtenStamps)) {
             return;
         }

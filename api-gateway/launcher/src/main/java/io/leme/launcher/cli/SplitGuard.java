@@ -127,7 +127,7 @@ final class SplitGuard {
         if (abandoned.size() > 1) {
             own =
                     record(store, /* serializable= */ true)
-                            .next(clusterId, false, data.root(), abandoned);
+                            .next(clusterId, own.rehearsal(), data.root(), abandoned);
             own.saveIn(data.root());
         }
         shareRecord(store);

@@ -190,6 +190,9 @@ class BackupAndRestoreTest {
         Files.writeString(
                 a.data.resolve("pki/encryption.yaml"), "# edited\n", StandardOpenOption.APPEND);
         assertEventually(() -> assertThat(stored(a, ArchivedManifest.KEY)).isNotEqualTo(first));
+        String second = stored(a, ArchivedManifest.KEY);
+        editKeepingTimeAndSize(a.data.resolve("pki/encryption.yaml"));
+        assertEventually(() -> assertThat(stored(a, ArchivedManifest.KEY)).isNotEqualTo(second));
         a.writeSecret("saved");
         TestMachine copy = machine("copy");
         assertEventually(() ->
@@ -224,6 +227,20 @@ class BackupAndRestoreTest {
         copy.start(copy.ports()).writeSecret("tried");
 
         assertThat(copy.data.resolve("cluster/settings.json")).doesNotExist();
+
+        copy.close();
+        String url = "https://localhost:" + copy.clientPort;
+        Files.write(copy.data.resolve("cluster/client-urls"), List.of(url, url + "/"));
+        copy.start(copy.ports(), "--force-new-cluster");
+
+        assertThat(Files.readAllLines(copy.data.resolve("cluster/restore"))).contains("true");
+    }
+
+    private void editKeepingTimeAndSize(Path file) throws IOException {
+        Path draft = folder.resolve("draft");
+        Files.writeString(draft, Files.readString(file).replace("# edited", "# EDITED"));
+        Files.setLastModifiedTime(draft, Files.getLastModifiedTime(file));
+        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path snapshot(TestMachine machine) throws IOException {
