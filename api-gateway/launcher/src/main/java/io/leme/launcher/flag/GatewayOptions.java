@@ -23,19 +23,20 @@ final class GatewayOptions {
         StoreAccess store = StoreOptions.access(line);
         ApiSettings api = ApiOptions.settings(line);
         String host = host(line, api.advertisedAddress());
-        return settings(
-                line, host, store, dataDirectory(line), api, HistoryOptions.ofGateway(line));
+        return settings(line, host, store, Optional.empty(), api, HistoryOptions.ofGateway(line));
     }
 
     /// `leme up` uses configured keys beside the generated ones, on which its machines depend.
+    ///
+    /// @param upData empty for a separate gateway
     static GatewaySettings settings(
             CommandLine line,
             String host,
             StoreAccess store,
-            Path data,
+            Optional<UpDataDirectory> upData,
             ApiSettings api,
             HistoryRetention history) {
-        boolean up = line.command().name().equals("up");
+        boolean up = upData.isPresent();
         int port = FlagChecks.port(line, "--secure-port");
         Optional<IdentityFiles> identity = identity(line);
         var beside = identity.filter(_ -> up).map(files -> new SniCertificate(files, List.of()));
@@ -50,7 +51,7 @@ final class GatewayOptions {
                 FlagChecks.file(line, "--token-auth-file"),
                 up ? Optional.empty() : TokenOptions.keys(line),
                 FrontProxyOptions.settings(line),
-                data,
+                upData.map(UpDataDirectory::root).orElseGet(() -> dataDirectory(line)),
                 ApiOptions.controllers(line),
                 api,
                 kubelets(line, up),

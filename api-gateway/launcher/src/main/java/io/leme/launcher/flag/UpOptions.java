@@ -90,7 +90,7 @@ final class UpOptions {
                         Optional.of(data.identity("gateway")),
                         StoreOptions.prefix(line));
         return GatewayOptions.settings(
-                line, WorkerOptions.gatewayHost(line), store, data.root(), api, history);
+                line, WorkerOptions.gatewayHost(line), store, Optional.of(data), api, history);
     }
 
     /// @param backup whether the store holds a backup or a live copy of another cluster

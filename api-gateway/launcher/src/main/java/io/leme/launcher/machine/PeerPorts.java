@@ -88,7 +88,7 @@ public final class PeerPorts {
         List<X509Certificate> trusted = PemFiles.certificates(authorities);
         return shows(
                 url,
-                shown -> trusted.stream().anyMatch(each -> IssuerCheck.isIssuedBy(shown, each)));
+                shown -> trusted.stream().anyMatch(each -> IssuerCheck.isSignedBy(shown, each)));
     }
 
     private static boolean shows(String url, Predicate<X509Certificate> test) {

@@ -86,17 +86,17 @@ class AuditOptionsTest {
             delimiter = '|',
             textBlock =
                     """
-                    --audit-log-mode=fast | one of batch, blocking, blocking-strict
-                    --audit-log-format=xml | one of json, legacy
-                    --audit-log-version=audit.k8s.io/v1beta1 | one of audit.k8s.io/v1
-                    --audit-log-maxage=-1 | can not be negative
-                    --audit-log-batch-max-size=0 --audit-log-mode=batch | must be from 1
-                    --audit-log-truncate-max-batch-size=100 | a number from 102400 on
-                    --audit-policy-file=/absent | not a file that can be read
+                    --audit-log-mode=fast | : fast is not one of batch, blocking, blocking-strict
+                    --audit-log-format=xml | : xml is not one of json, legacy
+                    --audit-log-version=v1beta1 | : v1beta1 is not one of audit.k8s.io/v1
+                    --audit-log-maxage=-1 | ' can not be negative'
+                    --audit-log-batch-max-size=0 --audit-log-mode=batch | ' must be from 1 to'
+                    --audit-log-truncate-max-batch-size=100 | : 100 is not a number from 102400 on
+                    --audit-policy-file=/absent | : /absent is not a file that can be read
                     """)
     void aWrongValueIsRefusedWithItsFlag(String flags, String message) {
         assertThatThrownBy(() -> parse("--audit-log-path=- " + flags))
-                .hasMessageContainingAll(flags.substring(0, flags.indexOf('=')), message);
+                .hasMessageContaining(flags.substring(0, flags.indexOf('=')) + message);
     }
 
     private static GatewaySettings parse(String flags) {

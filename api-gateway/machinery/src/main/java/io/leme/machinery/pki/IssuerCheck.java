@@ -29,7 +29,7 @@ public final class IssuerCheck {
         return Arrays.equals(issuer, key);
     }
 
-    private static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
+    public static boolean isSignedBy(X509Certificate certificate, X509Certificate authority) {
         try {
             certificate.verify(authority.getPublicKey());
             return true;
