@@ -99,8 +99,9 @@ public final class MemberDirectory implements AutoCloseable {
             throw problem(
                     mark
                             + " is damaged: put a good copy back, replace this member"
-                            + " ('etcdctl member remove' and 'add'), or restore a backup"
-                            + " with 'leme snapshot restore'");
+                            + " ('leme member remove' and 'invite' for 'leme up' on several"
+                            + " machines, 'etcdctl member remove' and 'add' for 'leme store'), or"
+                            + " restore a backup with 'leme restore' or 'leme snapshot restore'");
         }
     }
 

@@ -178,7 +178,8 @@ class SelfRepairTest {
         c.stop();
         FileDamage.CUT.applyTo(state(), ".sst");
         assertThatThrownBy(() -> a.start(IMPATIENT))
-                .hasMessageContainingAll("the state is damaged", "etcdctl member remove");
+                .hasMessageContainingAll("the state is damaged", "etcdctl member remove")
+                .hasMessageContaining("leme member remove");
 
         assertThat(log).hasBinaryContent(entries);
         assertThat(a.directory.resolve("state/damaged")).doesNotExist();
@@ -230,7 +231,8 @@ class SelfRepairTest {
         Files.writeString(file, Files.readString(file).replace("member-id", "member-ie"));
 
         assertThatThrownBy(a::start)
-                .hasMessageContainingAll(file + " is damaged", "etcdctl member remove");
+                .hasMessageContainingAll(file + " is damaged", "etcdctl member remove")
+                .hasMessageContaining("leme member remove");
     }
 
     @Test

@@ -114,15 +114,17 @@ public final class SelfRepair {
 
     /// The commands for a member that cannot use its files.
     public static String wayOut(long self, List<Member> others) {
-        String restore = "restore a backup into a new directory with 'leme snapshot restore'";
+        String restore =
+                "restore a backup into a new directory with 'leme restore' or"
+                        + " 'leme snapshot restore'";
         if (others.isEmpty()) {
             return "To recover, " + restore;
         }
         return """
-        If the other members run, start this one again, or replace it: \
-        'etcdctl member remove %x', 'etcdctl member add', and a start with another \
-        directory. If they cannot get a quorum, start an intact member with \
-        --force-new-cluster, or %s\
+        If the other members run, start this one again, or replace it by one with another \
+        directory: 'leme member remove' and 'invite' for 'leme up' on several machines, \
+        'etcdctl member remove %x' and 'add' for 'leme store'. If they cannot get a quorum, \
+        start an intact member with --force-new-cluster, or %s\
         """
                 .formatted(self, restore);
     }
