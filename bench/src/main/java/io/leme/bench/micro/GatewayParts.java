@@ -89,6 +89,7 @@ final class GatewayParts {
                         headers::keySet,
                         new Credentials(List.of(), Optional.empty()),
                         "",
-                        () -> body));
+                        () -> body,
+                        _ -> {}));
     }
 }

@@ -36,11 +36,6 @@ public final class CertificateAuthenticator implements Authenticator {
     /// @param until time at which it is verified again
     private record Known(AuthenticationResult verdict, Instant verified, Instant until) {}
 
-    public CertificateAuthenticator(
-            Supplier<List<X509Certificate>> authorities, InstantSource clock) {
-        this(authorities, RevocationCheck.Source.WITHOUT_LIST, clock);
-    }
-
     /// @param authorities as for [ClientAuthorities]
     public CertificateAuthenticator(
             Supplier<List<X509Certificate>> authorities,

@@ -51,23 +51,6 @@ public record ApiSettings(
                 routing);
     }
 
-    /// The same settings for another release, or with less activity.
-    public ApiSettings with(ReleaseSettings served, Activity allowed) {
-        return new ApiSettings(
-                advertisedAddress,
-                services,
-                authorization,
-                anonymous,
-                admission,
-                served,
-                tokens,
-                bootstrapTokens,
-                providers,
-                routing,
-                maxRuleAge,
-                allowed);
-    }
-
     /// The settings for the backup of a cluster. Its bootstrap tokens and its roles for anonymous
     /// callers let nobody in, because they were not made for this server.
     public static ApiSettings ofBackup(ServiceRouting routing) {

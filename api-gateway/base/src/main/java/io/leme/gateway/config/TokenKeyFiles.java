@@ -1,6 +1,5 @@
 package io.leme.gateway.config;
 
-import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -12,10 +11,5 @@ import java.util.List;
 public record TokenKeyFiles(Path signing, List<Path> verifying) {
     public TokenKeyFiles {
         verifying = List.copyOf(verifying);
-    }
-
-    /// The key of a certificate, which verifies what it signs.
-    public static TokenKeyFiles of(IdentityFiles pair) {
-        return new TokenKeyFiles(pair.key(), List.of(pair.certificate()));
     }
 }

@@ -33,7 +33,8 @@ class HistoryCallerTest {
                             Set::of,
                             new Credentials(List.of(), Optional.empty()),
                             "",
-                            () -> new byte[0]));
+                            () -> new byte[0],
+                            _ -> {}));
     private Decision decision = new Decision.Allowed("");
 
     @Test

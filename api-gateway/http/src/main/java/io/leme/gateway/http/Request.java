@@ -34,20 +34,6 @@ public record Request(
         Supplier<byte[]> body,
         Consumer<RevocationCheck> connection) {
 
-    /// A request that has no connection.
-    public Request(
-            String method,
-            String target,
-            String path,
-            Query query,
-            Function<String, List<String>> header,
-            Supplier<Set<String>> headerNames,
-            Credentials credentials,
-            String remote,
-            Supplier<byte[]> body) {
-        this(method, target, path, query, header, headerNames, credentials, remote, body, _ -> {});
-    }
-
     /// A copy with other credentials, and without some header fields.
     ///
     /// @param hidden is asked with names in lower case

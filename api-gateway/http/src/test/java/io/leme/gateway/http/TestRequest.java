@@ -60,7 +60,8 @@ public final class TestRequest {
                 headers::keySet,
                 new Credentials(List.of(), token),
                 remote,
-                () -> body);
+                () -> body,
+                _ -> {});
     }
 
     public Exchange exchange() {

@@ -5,6 +5,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
+import io.leme.launcher.process.TestGateway;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ public final class ConfiguredGateway implements AutoCloseable {
             GatewayCredentials credentials = GatewayCredentials.prepare(settings, closer);
             GatewayServer server =
                     closer.add(
-                            GatewayServer.start(StandaloneGateway.settings(settings, credentials)));
+                            TestGateway.serve(StandaloneGateway.settings(settings, credentials)));
             url = "https://127.0.0.1:" + server.address().getPort();
             credentials.renew(url);
         } catch (IOException | RuntimeException e) {

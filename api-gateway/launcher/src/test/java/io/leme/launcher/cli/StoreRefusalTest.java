@@ -123,7 +123,7 @@ class StoreRefusalTest {
                 new TrustSettings(
                         Optional.empty(),
                         Optional.of(missingTokens),
-                        TokenKeyFiles.of(keys.identity("service-accounts")),
+                        new TokenKeyFiles(keys.identity("service-accounts").key(), List.of(keys.identity("service-accounts").certificate())),
                         Optional.empty(),
                         Optional.empty());
         var settings =

@@ -7,10 +7,10 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
-import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cli.NamedFiles;
 import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.process.SharedKeys;
+import io.leme.launcher.process.TestGateway;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
@@ -127,7 +127,7 @@ class EgressSelectionTest {
                         flags.storage(),
                         flags.serving(),
                         flags.audit());
-        url = "https://127.0.0.1:" + closer.add(GatewayServer.start(settings)).address().getPort();
+        url = "https://127.0.0.1:" + closer.add(TestGateway.serve(settings)).address().getPort();
         http =
                 closer.add(
                         HttpClient.newBuilder()

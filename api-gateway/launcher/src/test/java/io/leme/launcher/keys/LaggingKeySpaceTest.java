@@ -297,7 +297,8 @@ class LaggingKeySpaceTest {
                                 Set::of,
                                 new Credentials(List.of(), Optional.empty()),
                                 "",
-                                () -> new byte[0]));
+                                () -> new byte[0],
+                                _ -> {}));
         exchange.setInfo(KeyRight.GET.info("", "team", false));
         return new KeyCaller(exchange, _ -> Reply.text(200, ""));
     }

@@ -26,6 +26,7 @@ import io.leme.machinery.pki.PkiDirectory;
 import io.leme.testbed.cluster.EtcdProcess;
 import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -94,7 +95,7 @@ public final class TestGateway implements AutoCloseable {
     /// @param port 0 for any; a restart takes another one then
     public static TestGateway start(Path folder, int port, ApiSettings api) throws IOException {
         PkiDirectory keys = SharedKeys.in(folder.resolve("pki"));
-        return new TestGateway(EtcdProcess.start(folder), keys, port, api, GatewayServer::start);
+        return new TestGateway(EtcdProcess.start(folder), keys, port, api, TestGateway::serve);
     }
 
     /// For controllers in this process. A restart ends their API and their clock.
@@ -180,7 +181,7 @@ public final class TestGateway implements AutoCloseable {
 
     public void restart() throws IOException {
         server.close();
-        server = GatewayServer.start(settings);
+        server = serve(settings);
     }
 
     /// Kills the store, and starts the gateway again.
@@ -191,7 +192,7 @@ public final class TestGateway implements AutoCloseable {
         etcd.kill();
         return CompletableFuture.runAsync(() -> {
             try {
-                server = GatewayServer.start(settings);
+                server = serve(settings);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -211,5 +212,21 @@ public final class TestGateway implements AutoCloseable {
     public void close() throws InterruptedException {
         server.close();
         etcd.close();
+    }
+
+    /// Starts a gateway, and returns when it is ready.
+    public static GatewayServer serve(ServerSettings settings) throws IOException {
+        GatewayServer started = GatewayServer.open(settings, GatewayServer.schemas());
+        try {
+            started.serve();
+            return started;
+        } catch (InterruptedException e) {
+            started.close();
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted while the gateway was starting");
+        } catch (IOException | RuntimeException e) {
+            started.close();
+            throw e;
+        }
     }
 }

@@ -37,7 +37,6 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.machinery.workqueue.WorkGate;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -98,24 +97,6 @@ public final class GatewayServer implements AutoCloseable {
                 settings.serving().browsers().console()
                         ? Optional.of(new WebConsole(WALL_CLOCK, NANO_TIME))
                         : Optional.empty();
-    }
-
-    /// Starts a gateway. Returns when it is ready, without a time limit for the store.
-    ///
-    /// @throws IOException if the store refuses the gateway or the port is not available
-    public static GatewayServer start(ServerSettings settings) throws IOException {
-        GatewayServer server = open(settings, schemas());
-        try {
-            server.serve();
-            return server;
-        } catch (InterruptedException e) {
-            server.close();
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the gateway was starting");
-        } catch (IOException | RuntimeException e) {
-            server.close();
-            throw e;
-        }
     }
 
     /// Loads the schemas of the built-in kinds. This takes a noticeable part of the startup time

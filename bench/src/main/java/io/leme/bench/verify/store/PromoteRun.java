@@ -71,7 +71,7 @@ final class PromoteRun implements AutoCloseable {
                 command.abort();
                 return true;
             }
-            return command.promote(0, () -> true);
+            return command.promote(0, false, () -> true);
         } catch (IOException failure) {
             out.println(failure.getMessage());
             return false;

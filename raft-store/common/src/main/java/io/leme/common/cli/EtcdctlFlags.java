@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /// etcdctl's flags that select a store and the credentials for it.
 ///
 /// @param values finds the value of a flag, unless it is absent or empty
-public record EtcdctlFlags(CommandLine line, Function<String, Optional<String>> values) {
+public record EtcdctlFlags(Function<String, Optional<String>> values) {
     /// Where `leme store` listens by default, and etcdctl looks.
     public static final String DEFAULT_ENDPOINT = "127.0.0.1:2379";
 
@@ -24,7 +24,7 @@ public record EtcdctlFlags(CommandLine line, Function<String, Optional<String>> 
 
     /// Each flag overrides its variable `ETCDCTL_NAME`.
     public static EtcdctlFlags of(CommandLine line, Map<String, String> environment) {
-        return new EtcdctlFlags(line, flag -> line.orVariable(flag, "ETCDCTL_", environment));
+        return new EtcdctlFlags(flag -> line.orVariable(flag, "ETCDCTL_", environment));
     }
 
     public Optional<String> value(String flag) {

@@ -44,12 +44,8 @@ public final class PromoteCommand implements AutoCloseable {
     }
 
     /// @param revisionBump positive for a forced promotion
-    /// @return false if it was not confirmed
-    public boolean promote(long revisionBump, Confirmation confirmation) throws IOException {
-        return promote(revisionBump, false, confirmation);
-    }
-
     /// @param allowTwoWriters whether a forced promotion goes on despite signs of another writer
+    /// @return false if it was not confirmed
     public boolean promote(long revisionBump, boolean allowTwoWriters, Confirmation confirmation)
             throws IOException {
         boolean forced = revisionBump > 0;

@@ -59,11 +59,6 @@ final class OpenReadView implements ReadView {
     }
 
     @Override
-    public long appliedIndex() {
-        return position.appliedIndex();
-    }
-
-    @Override
     public Result.Ranged range(Range range) {
         return read(snapshot -> snapshot.range(range, mayWait).run());
     }

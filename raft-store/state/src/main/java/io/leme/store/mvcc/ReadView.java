@@ -25,9 +25,6 @@ public interface ReadView extends AutoCloseable {
     /// The revision of the last compaction; -1 if there was none, as in etcd.
     long compactRevision();
 
-    /// Index of the last log entry that this view includes.
-    long appliedIndex();
-
     /// @throws io.leme.store.error.StoreErrorException when a range at `revision` would fail
     default void requireReadable(long revision) {
         new RevisionWindow(revision(), compactRevision()).requireReadable(revision);

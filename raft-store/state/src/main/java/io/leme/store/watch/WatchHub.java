@@ -163,10 +163,6 @@ public final class WatchHub implements AutoCloseable {
         return memory.usage();
     }
 
-    WatchCounters counters() {
-        return counters;
-    }
-
     @Override
     public void close() {
         eventLoop.close();

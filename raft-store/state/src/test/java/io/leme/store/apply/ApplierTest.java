@@ -121,7 +121,7 @@ final class ApplierTest {
 
             assertThat(state.applier().applied()).isEqualTo(new LogPosition(1, 0));
             try (ReadView view = state.applier().open()) {
-                assertThat(view.appliedIndex()).isZero();
+                assertThat(view.stateHash().appliedIndex()).isZero();
                 assertThat(view.revision()).isEqualTo(1);
             }
         }

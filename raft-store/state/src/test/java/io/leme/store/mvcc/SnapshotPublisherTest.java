@@ -36,7 +36,7 @@ final class SnapshotPublisherTest {
             CompletableFuture<Long> reading =
                     CompletableFuture.supplyAsync(() -> {
                         try (ReadView view = publisher.open()) {
-                            return view.appliedIndex();
+                            return view.stateHash().appliedIndex();
                         }
                     });
             assertThatThrownBy(() -> reading.get(50, MILLISECONDS))

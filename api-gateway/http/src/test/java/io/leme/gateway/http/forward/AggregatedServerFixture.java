@@ -239,7 +239,8 @@ abstract class AggregatedServerFixture extends EngineFixture {
                                 headers::keySet,
                                 new Credentials(List.of(), Optional.empty()),
                                 "/127.0.0.7:5",
-                                () -> body.getBytes(StandardCharsets.UTF_8)));
+                                () -> body.getBytes(StandardCharsets.UTF_8),
+                                _ -> {}));
         exchange.setInfo(RequestInfoParser.parse(method, path, Query.parse("")));
         exchange.setUser(user);
         exchange.setAuditId("id-7");

@@ -100,7 +100,8 @@ class GrpcFramesTest {
                         Set::of,
                         new Credentials(List.of(), Optional.empty()),
                         "",
-                        () -> body);
+                        () -> body,
+                        _ -> {});
         return GrpcFrames.single(request, TxnRequest.parser(), GrpcFrames.LARGE);
     }
 }

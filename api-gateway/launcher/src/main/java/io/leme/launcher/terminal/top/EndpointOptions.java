@@ -185,8 +185,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     private EtcdctlFlags flags(Terminal terminal) {
         return up.isPresent()
-                ? new EtcdctlFlags(
-                        line, flag -> Optional.ofNullable(up.get().storeFlags().get(flag)))
+                ? new EtcdctlFlags(flag -> Optional.ofNullable(up.get().storeFlags().get(flag)))
                 : EtcdctlFlags.of(line, terminal.environment());
     }
 }

@@ -12,6 +12,7 @@ import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.process.KeyFolders;
+import io.leme.launcher.process.TestGateway;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.ClientTls;
@@ -37,7 +38,7 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
                 keys.identity("server", CertificateProfile.server("leme", List.of("127.0.0.1")));
         Path authority = keys.authorityCertificate();
         var server =
-                GatewayServer.start(
+                TestGateway.serve(
                         new ServerSettings(
                                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                                 new StoreAccess(
@@ -49,7 +50,7 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
                                 new TrustSettings(
                                         Optional.empty(),
                                         Optional.of(TenantCluster.FOLDER.resolve("tokens.csv")),
-                                        TokenKeyFiles.of(own),
+                                        new TokenKeyFiles(own.key(), List.of(own.certificate())),
                                         Optional.of(authority),
                                         Optional.empty()),
                                 EnumSet.allOf(BuiltInController.class),

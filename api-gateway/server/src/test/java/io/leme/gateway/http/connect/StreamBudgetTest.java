@@ -173,7 +173,8 @@ class StreamBudgetTest {
                                 Set::of,
                                 new Credentials(List.of(), Optional.empty()),
                                 "",
-                                () -> new byte[0]));
+                                () -> new byte[0],
+                                _ -> {}));
         exchange.setInfo(RequestInfoParser.parse("GET", parts[0], query));
         return handler.handle(exchange);
     }

@@ -219,7 +219,7 @@ final class Site implements AutoCloseable {
     String promote(long revisionBump) throws IOException {
         var output = new ByteArrayOutputStream();
         try (var command = command(output)) {
-            assertThat(command.promote(revisionBump, () -> true)).isTrue();
+            assertThat(command.promote(revisionBump, false, () -> true)).isTrue();
         }
         return output.toString(UTF_8);
     }

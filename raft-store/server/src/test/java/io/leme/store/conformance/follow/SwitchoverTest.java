@@ -120,7 +120,7 @@ class SwitchoverTest extends TwoSites {
         try (var rival = new Site(folder.resolve("rival"), "").start("--follow=" + source.url);
                 var command = follower.command(OutputStream.nullOutputStream())) {
             assertThatThrownBy(
-                            () -> command.promote(0, () -> rival.promote(0).contains("Promoted")))
+                            () -> command.promote(0, false, () -> rival.promote(0).contains("Promoted")))
                     .hasMessageContaining("another standby");
 
             eventually(
