@@ -7,6 +7,7 @@ import io.leme.common.jwt.JsonWebKeys;
 import io.leme.common.jwt.JsonWebToken;
 import io.leme.common.jwt.SigningAlgorithm;
 import io.leme.machinery.audit.AuditAnnotations;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.format.NameRules;
@@ -136,9 +137,7 @@ public final class ServiceAccountTokens implements Authenticator {
         for (ServiceAccountClaims.Bound bound : claims.boundTo()) {
             ObjectNode reference = claim.putObject(bound.kind().toLowerCase(Locale.ROOT));
             reference.put("name", bound.name());
-            if (!bound.uid().isEmpty()) {
-                reference.put("uid", bound.uid());
-            }
+            JsonFields.putUnlessEmpty(reference, "uid", bound.uid());
         }
         claim.putObject("serviceaccount")
                 .put("name", claims.account().name())

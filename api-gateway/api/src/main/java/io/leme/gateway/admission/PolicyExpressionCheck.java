@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionExpressions.EvaluationException;
 import io.leme.gateway.admission.AdmissionExpressions.ResultType;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,11 +34,7 @@ public record PolicyExpressionCheck(AdmissionExpressions language) implements Ad
         }
 
         private static String text(JsonNode holder, String field) {
-            JsonNode found = holder;
-            for (String step : field.split("\\.")) {
-                found = found.path(step);
-            }
-            return found.asText("");
+            return JsonFields.at(holder, List.of(field.split("\\."))).asText("");
         }
 
         void one(String path, String text, ResultType type) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.fields.ReplicasOwners;
 import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
@@ -73,16 +74,14 @@ public record ScaleView(
             }
         }
         ObjectNode spec = scale.putObject("spec");
-        int wanted = at(object, specPath).asInt(0);
+        int wanted = JsonFields.at(object, specPath).asInt(0);
         if (wanted != 0) {
             spec.put("replicas", wanted);
         }
         ObjectNode status = scale.putObject("status");
-        status.put("replicas", at(object, statusPath).asInt(0));
+        status.put("replicas", JsonFields.at(object, statusPath).asInt(0));
         String text = selector.apply(object);
-        if (!text.isEmpty()) {
-            status.put("selector", text);
-        }
+        JsonFields.putUnlessEmpty(status, "selector", text);
         return scale;
     }
 
@@ -120,14 +119,5 @@ public record ScaleView(
         } else {
             metadata.set(OWNERS, entries);
         }
-    }
-
-    /// The value at a path of field names; a missing node if there is none.
-    public static JsonNode at(ObjectNode object, List<String> path) {
-        JsonNode node = object;
-        for (String name : path) {
-            node = node.path(name);
-        }
-        return node;
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.view.ContainerView;
 import java.util.List;
 import java.util.Optional;
@@ -46,9 +47,7 @@ record BackendPort(String name, int port, String protocol, String appProtocol) {
 
     ObjectNode inSubset() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        if (!name.isEmpty()) {
-            json.put("name", name);
-        }
+        JsonFields.putUnlessEmpty(json, "name", name);
         json.put("port", port).put("protocol", protocol);
         return appProtocol.isEmpty() ? json : json.put("appProtocol", appProtocol);
     }

@@ -2,9 +2,7 @@ package io.leme.controllers.informer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.meta.KubernetesTime;
-import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.selector.LabelSelector;
-import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -15,11 +13,6 @@ public final class ApiFields {
     /// Empty if the field is absent or not a time.
     public static Optional<Instant> time(JsonNode field) {
         return KubernetesTime.parse(field.asText(""));
-    }
-
-    /// The amount of a quantity; zero if it is absent.
-    public static BigDecimal amount(JsonNode field) {
-        return Quantity.amount(field.asText()).orElse(BigDecimal.ZERO);
     }
 
     /// Empty if the selector is absent, which selects nothing. An empty one selects everything.

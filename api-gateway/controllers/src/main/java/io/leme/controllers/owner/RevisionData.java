@@ -1,16 +1,14 @@
 package io.leme.controllers.owner;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.codec.GoJson;
 import io.leme.machinery.codec.JsonEquality;
+import io.leme.machinery.meta.JsonFields;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// The field `data` of a revision: a strategic merge patch that replaces the pod template.
 public final class RevisionData {
@@ -42,21 +40,7 @@ public final class RevisionData {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         ObjectNode patch = data.putObject("spec").putObject("template").put(DIRECTIVE, "replace");
         template.properties().forEach(field -> patch.set(field.getKey(), field.getValue()));
-        return sorted(data);
-    }
-
-    /// Sorts the keys as Go's encoder does for a map, because the gateway stores them in the order
-    /// in which they arrive.
-    private static JsonNode sorted(JsonNode value) {
-        if (value instanceof ArrayNode list) {
-            return list.arrayNode().addAll(list.valueStream().map(RevisionData::sorted).toList());
-        }
-        if (value instanceof ObjectNode object) {
-            Map<String, JsonNode> fields = new TreeMap<>();
-            object.forEachEntry((name, field) -> fields.put(name, sorted(field)));
-            return object.objectNode().setAll(fields);
-        }
-        return value;
+        return JsonFields.sorted(data);
     }
 
     static boolean holds(KubeObject revision, JsonNode template) {

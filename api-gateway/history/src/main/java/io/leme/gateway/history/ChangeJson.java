@@ -9,6 +9,7 @@ import io.leme.client.history.Stamp;
 import io.leme.client.kv.Author;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.gateway.registry.TableColumn;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.ObjectMeta;
 import java.util.stream.Collectors;
@@ -43,12 +44,12 @@ final class ChangeJson {
 
     private static void writeAuthor(Stamp stamp, ObjectNode json) {
         Author author = stamp.author();
-        ObjectVersions.putUnlessEmpty(json, "user", author.user());
-        ObjectVersions.putUnlessEmpty(json, "impersonator", author.impersonator());
-        ObjectVersions.putUnlessEmpty(json, "client", author.client());
-        ObjectVersions.putUnlessEmpty(json, "verb", author.verb());
-        ObjectVersions.putUnlessEmpty(json, "auditID", author.auditId());
-        ObjectVersions.putUnlessEmpty(json, "storeUser", stamp.storeUser());
+        JsonFields.putUnlessEmpty(json, "user", author.user());
+        JsonFields.putUnlessEmpty(json, "impersonator", author.impersonator());
+        JsonFields.putUnlessEmpty(json, "client", author.client());
+        JsonFields.putUnlessEmpty(json, "verb", author.verb());
+        JsonFields.putUnlessEmpty(json, "auditID", author.auditId());
+        JsonFields.putUnlessEmpty(json, "storeUser", stamp.storeUser());
     }
 
     static TableColumn[] columns() {

@@ -13,6 +13,7 @@ import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.TreeCost;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
@@ -165,11 +166,11 @@ record ObjectVersions(
                 .or(() -> servedKind(sources))
                 .ifPresent(kind ->
                         reference.put("apiVersion", kind.apiVersion()).put("kind", kind.kind()));
-        putUnlessEmpty(reference, "group", key.resource().group());
+        JsonFields.putUnlessEmpty(reference, "group", key.resource().group());
         reference.put("resource", key.resource().resource());
-        putUnlessEmpty(reference, "namespace", key.name().namespace());
+        JsonFields.putUnlessEmpty(reference, "namespace", key.name().namespace());
         reference.put("name", key.name().name());
-        latest().ifPresent(object -> putUnlessEmpty(reference, "uid", ObjectMeta.of(object).uid()));
+        latest().ifPresent(object -> JsonFields.putUnlessEmpty(reference, "uid", ObjectMeta.of(object).uid()));
         if (!readable) {
             json.put("unreadable", "a value can't be decrypted or decoded");
         }
@@ -188,11 +189,5 @@ record ObjectVersions(
                 .min(
                         Comparator.comparing(
                                 each -> !each.definition().resource().version().equals(stored)));
-    }
-
-    static void putUnlessEmpty(ObjectNode json, String field, String text) {
-        if (!text.isEmpty()) {
-            json.put(field, text);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.file.DurableFiles;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.common.tls.Identity;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.TokenKeyFiles;
@@ -219,11 +220,7 @@ final class UpKeys implements MachineContext.Keys {
             String server, CertificateProfile user, Duration validity) throws IOException {
         if (!hasSigner()) {
             var _ = clientAuthorities(true);
-            try {
-                Thread.sleep(RELOAD);
-            } catch (InterruptedException _) {
-                Thread.currentThread().interrupt();
-            }
+            Waiting.unlessInterrupted(() -> Thread.sleep(RELOAD));
         }
         Identity issued = signer(data).issue(user, validity);
         var file = new Kubeconfig(server, serverName(), data.authority());

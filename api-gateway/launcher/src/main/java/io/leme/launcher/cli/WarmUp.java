@@ -6,6 +6,7 @@ import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import com.sun.management.OperatingSystemMXBean;
 import io.leme.common.lifecycle.Closer;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.codec.schema.KindSchemas;
 import java.io.IOException;
@@ -103,11 +104,7 @@ final class WarmUp implements AutoCloseable {
     @Override
     public void close() {
         thread.interrupt();
-        try {
-            var _ = thread.join(CLOSE_TIMEOUT);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        Waiting.unlessInterrupted(() -> thread.join(CLOSE_TIMEOUT));
     }
 
     /// Lets the [WarmUp] go on while the processors are idle and the heap has room.

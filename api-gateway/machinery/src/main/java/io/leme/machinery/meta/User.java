@@ -78,9 +78,7 @@ public record User(
     /// Writes the fields of a `UserInfo`, as reviews and webhooks have them.
     public void writeTo(ObjectNode userInfo) {
         userInfo.put("username", name);
-        if (!uid.isEmpty()) {
-            userInfo.put("uid", uid);
-        }
+        JsonFields.putUnlessEmpty(userInfo, "uid", uid);
         groups.forEach(userInfo.putArray("groups")::add);
         if (!extra.isEmpty()) {
             ObjectNode all = userInfo.putObject("extra");

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import java.time.Instant;
 import java.util.Optional;
@@ -50,9 +51,7 @@ public record Condition(JsonNode json) {
     public static ObjectNode of(String type, boolean holds, String reason, String message) {
         ObjectNode condition = JsonNodeFactory.instance.objectNode();
         condition.put("type", type).put("status", ConditionStatus.of(holds).text());
-        if (!reason.isEmpty()) {
-            condition.put("reason", reason);
-        }
+        JsonFields.putUnlessEmpty(condition, "reason", reason);
         return message.isEmpty() ? condition : condition.put("message", message);
     }
 

@@ -16,6 +16,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.User;
@@ -190,9 +191,7 @@ public final class Reviews {
         List<String> errors = new ArrayList<>();
         if (decision instanceof Decision.Failed) {
             errors.add(decision.reason());
-        } else if (!decision.reason().isEmpty()) {
-            status.put("reason", decision.reason());
-        }
+        } else JsonFields.putUnlessEmpty(status, "reason", decision.reason());
         errors.addAll(SelectorAttributes.omissions(review.at("/spec/resourceAttributes")));
         if (!errors.isEmpty()) {
             status.put("evaluationError", String.join("; ", errors));

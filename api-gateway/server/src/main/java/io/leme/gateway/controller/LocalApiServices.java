@@ -12,6 +12,7 @@ import io.leme.gateway.registry.generic.UnservedKinds;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
@@ -185,9 +186,7 @@ public final class LocalApiServices implements AutoCloseable {
         api.withObject("/metadata/labels")
                 .put(MANAGED, builtIn.contains(served) ? "onstart" : WHILE_SERVED);
         ObjectNode spec = api.putObject("spec").put("version", served.version());
-        if (!served.group().isEmpty()) {
-            spec.put("group", served.group());
-        }
+        JsonFields.putUnlessEmpty(spec, "group", served.group());
         spec.put("groupPriorityMinimum", ApiPriorities.ofGroup(served.group()));
         spec.put("versionPriority", ApiPriorities.ofVersion(served));
         return api;

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authz.Rule;
 import io.leme.machinery.meta.BundledText;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.release.Features;
 import java.util.ArrayList;
@@ -127,9 +128,7 @@ final class BootstrapRole {
         object.put("kind", name.namespace().isEmpty() ? "Cluster" + kind : kind);
         object.put("apiVersion", RbacResources.GROUP + "/v1");
         ObjectNode metadata = object.putObject("metadata").put("name", objectName);
-        if (!name.namespace().isEmpty()) {
-            metadata.put("namespace", name.namespace());
-        }
+        JsonFields.putUnlessEmpty(metadata, "namespace", name.namespace());
         metadata.putObject("annotations").put(RoleReconciliation.AUTOUPDATE, "true");
         metadata.putObject("labels").put("kubernetes.io/bootstrapping", "rbac-defaults");
         return object;

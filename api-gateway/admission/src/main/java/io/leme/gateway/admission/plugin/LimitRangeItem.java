@@ -3,6 +3,7 @@ package io.leme.gateway.admission.plugin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.pod.ResourceAmounts;
+import io.leme.machinery.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -82,10 +83,10 @@ record LimitRangeItem(String type, JsonNode item) {
         BigDecimal limit = given.limits().get(name);
         if (request == null) {
             errors.add(bound + ".  No request is specified");
-        } else if (request.compareTo(ResourceAmounts.of(least)) < 0) {
+        } else if (request.compareTo(Quantity.amountOrZero(least)) < 0) {
             errors.add(bound + ", but request is " + text(request, least));
         }
-        if (limit != null && limit.compareTo(ResourceAmounts.of(least)) < 0) {
+        if (limit != null && limit.compareTo(Quantity.amountOrZero(least)) < 0) {
             errors.add(bound + ", but limit is " + text(limit, least));
         }
     }
@@ -94,7 +95,7 @@ record LimitRangeItem(String type, JsonNode item) {
         String bound = "maximum %s usage per %s is %s".formatted(name, type, most.asText(""));
         BigDecimal request = given.requests().get(name);
         BigDecimal limit = given.limits().get(name);
-        if (request != null && request.compareTo(ResourceAmounts.of(most)) > 0) {
+        if (request != null && request.compareTo(Quantity.amountOrZero(most)) > 0) {
             errors.add(bound + ", but request is " + text(request, most));
         }
         if (limit == null && !type.equals(CLAIM)) {
@@ -103,7 +104,7 @@ record LimitRangeItem(String type, JsonNode item) {
         if (request == null && type.equals(CLAIM)) {
             errors.add(bound + ".  No request is specified");
         }
-        if (limit != null && limit.compareTo(ResourceAmounts.of(most)) > 0) {
+        if (limit != null && limit.compareTo(Quantity.amountOrZero(most)) > 0) {
             errors.add(bound + ", but limit is " + text(limit, most));
         }
     }
@@ -121,7 +122,7 @@ record LimitRangeItem(String type, JsonNode item) {
                         errors.add(bound + "no request is specified or request is 0");
                     } else if (limit.signum() == 0) {
                         errors.add(bound + "no limit is specified or limit is 0");
-                    } else if (limit.compareTo(request.multiply(ResourceAmounts.of(most))) > 0) {
+                    } else if (limit.compareTo(request.multiply(Quantity.amountOrZero(most))) > 0) {
                         BigDecimal ratio =
                                 limit.divide(request, RATIO_DECIMALS, RoundingMode.HALF_EVEN);
                         errors.add(bound + "provided ratio is " + ratio.toPlainString());

@@ -8,8 +8,8 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.pod.PodAdmission;
 import io.leme.gateway.admission.pod.PodUsage;
 import io.leme.gateway.admission.pod.QosClass;
-import io.leme.gateway.admission.pod.ResourceAmounts;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusCause;
@@ -82,7 +82,7 @@ public final class NodeResizeSupport implements AdmissionPlugin {
         for (String name : QosClass.RESOURCES) {
             BigDecimal requested = usage.getOrDefault(name, BigDecimal.ZERO);
             BigDecimal allocatable =
-                    ResourceAmounts.of(new NodeView(node).allocatable().path(name));
+                    Quantity.amountOrZero(new NodeView(node).allocatable().path(name));
             if (requested.compareTo(allocatable) > 0) {
                 lacking.add(
                         "%s, requested: %s, allocatable: %s"

@@ -7,6 +7,7 @@ import io.leme.gateway.admission.pod.PodAdmission;
 import io.leme.gateway.admission.pod.PodUsage;
 import io.leme.gateway.admission.pod.ResourceAmounts;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashSet;
@@ -89,7 +90,7 @@ public final class QuotaUsageCounter {
             if (before.isMissingNode()) {
                 used.remove(name);
             } else {
-                used.replace(name, ResourceAmounts.of(before));
+                used.replace(name, Quantity.amountOrZero(before));
             }
         }
         return true;
@@ -106,7 +107,7 @@ public final class QuotaUsageCounter {
         JsonNode charged = quota.path("status").path("used");
         return used.entrySet().stream()
                 .anyMatch(each ->
-                        ResourceAmounts.of(charged.path(each.getKey())).compareTo(each.getValue())
+                        Quantity.amountOrZero(charged.path(each.getKey())).compareTo(each.getValue())
                                 > 0);
     }
 
@@ -117,7 +118,7 @@ public final class QuotaUsageCounter {
         JsonNode charged = quota.path("status").path("used");
         boolean kept = false;
         for (Map.Entry<String, BigDecimal> each : used.entrySet()) {
-            BigDecimal before = ResourceAmounts.of(charged.path(each.getKey()));
+            BigDecimal before = Quantity.amountOrZero(charged.path(each.getKey()));
             if (before.compareTo(each.getValue()) > 0) {
                 each.setValue(before);
                 kept = true;

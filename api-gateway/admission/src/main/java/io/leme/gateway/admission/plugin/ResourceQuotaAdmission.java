@@ -13,6 +13,7 @@ import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.WriteGuard;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ApiException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -220,9 +221,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         Set<String> exceeded = new TreeSet<>();
         Map<String, String> sums = new TreeMap<>();
         for (String name : limited) {
-            BigDecimal sum = ResourceAmounts.of(used.path(name)).add(amount(wanted, name));
+            BigDecimal sum = Quantity.amountOrZero(used.path(name)).add(amount(wanted, name));
             sums.put(name, ResourceAmounts.text(sum, hard.path(name).asText("")));
-            if (sum.compareTo(ResourceAmounts.of(hard.path(name))) > 0 && !isZero(wanted, name)) {
+            if (sum.compareTo(Quantity.amountOrZero(hard.path(name))) > 0 && !isZero(wanted, name)) {
                 exceeded.add(name);
             }
         }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.pod.PodAdmission;
 import io.leme.gateway.admission.pod.PodUsage;
-import io.leme.gateway.admission.pod.ResourceAmounts;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ClaimView;
 import io.leme.machinery.view.ServiceType;
 import io.leme.machinery.view.ServiceView;
@@ -79,9 +79,9 @@ final class ResourceUsage {
     /// A claim that is lowered after a failed expansion keeps what was allocated to it.
     private static void addClaim(ClaimView claim, Map<String, BigDecimal> usage) {
         BigDecimal storage =
-                ResourceAmounts.of(claim.size())
+                Quantity.amountOrZero(claim.size())
                         .max(
-                                ResourceAmounts.of(
+                                Quantity.amountOrZero(
                                         claim.tree().at("/status/allocatedResources/storage")))
                         .setScale(0, RoundingMode.CEILING);
         usage.put("requests.storage", storage);

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.ObjectLookup;
-import io.leme.gateway.admission.pod.ResourceAmounts;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.view.ClaimPhase;
 import io.leme.machinery.view.ClaimView;
 import java.math.BigDecimal;
@@ -44,6 +44,6 @@ public record VolumeClaimResize(ObjectLookup objects) implements AdmissionPlugin
     }
 
     private static BigDecimal size(ObjectNode claim) {
-        return ResourceAmounts.of(new ClaimView(claim).size());
+        return Quantity.amountOrZero(new ClaimView(claim).size());
     }
 }

@@ -8,6 +8,7 @@ import io.leme.gateway.admission.ServedTypes;
 import io.leme.gateway.admission.ServedTypes.ServedType;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.JsonFields;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -35,20 +36,12 @@ public record RequestVariables(
         put(json.putObject("kind"), as.kind());
         put(json.putObject("resource"), as.resource());
         String subresource = request.subresource();
-        if (!subresource.isEmpty()) {
-            json.put("subResource", subresource);
-        }
+        JsonFields.putUnlessEmpty(json, "subResource", subresource);
         put(json.putObject("requestKind"), request.kind());
         put(json.putObject("requestResource"), request.resource());
-        if (!subresource.isEmpty()) {
-            json.put("requestSubResource", subresource);
-        }
-        if (!request.name().isEmpty()) {
-            json.put("name", request.name());
-        }
-        if (!request.scope().isEmpty()) {
-            json.put("namespace", request.scope());
-        }
+        JsonFields.putUnlessEmpty(json, "requestSubResource", subresource);
+        JsonFields.putUnlessEmpty(json, "name", request.name());
+        JsonFields.putUnlessEmpty(json, "namespace", request.scope());
         json.put("operation", request.operation().name());
         request.requester().writeTo(json.putObject("userInfo"));
         json.put("dryRun", request.dryRun());

@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.ApiEnum;
@@ -47,8 +48,8 @@ public enum QosClass implements ApiEnum {
         for (JsonNode owner : owners) {
             JsonNode resources = owner.path("resources");
             for (String name : RESOURCES) {
-                BigDecimal request = ResourceAmounts.of(resources.path("requests").path(name));
-                BigDecimal limit = ResourceAmounts.of(resources.path("limits").path(name));
+                BigDecimal request = Quantity.amountOrZero(resources.path("requests").path(name));
+                BigDecimal limit = Quantity.amountOrZero(resources.path("limits").path(name));
                 asks |= request.signum() > 0 || limit.signum() > 0;
                 guaranteed &= limit.signum() > 0 && limit.compareTo(request) == 0;
             }

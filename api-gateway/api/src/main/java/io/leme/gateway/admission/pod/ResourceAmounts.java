@@ -13,16 +13,9 @@ public final class ResourceAmounts {
 
     private ResourceAmounts() {}
 
-    /// Zero for an invalid quantity.
-    public static BigDecimal of(JsonNode quantity) {
-        return quantity.isMissingNode()
-                ? BigDecimal.ZERO
-                : Quantity.amount(quantity.asText("")).orElse(BigDecimal.ZERO);
-    }
-
     public static Map<String, BigDecimal> all(JsonNode quantities) {
         Map<String, BigDecimal> amounts = new TreeMap<>();
-        quantities.properties().forEach(each -> amounts.put(each.getKey(), of(each.getValue())));
+        quantities.properties().forEach(each -> amounts.put(each.getKey(), Quantity.amountOrZero(each.getValue())));
         return amounts;
     }
 

@@ -1,9 +1,9 @@
 package io.leme.controllers.scheduler.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.scheduler.model.NodeInfo;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.placement.DeviceId;
 import io.leme.machinery.placement.NodeSelector;
 import java.math.BigDecimal;
@@ -61,7 +61,7 @@ record Device(DeviceId id, KubeObject slice, JsonNode json) {
                 .forEachEntry((name, counter) ->
                         amounts.put(
                                 pool + " " + setName.asText() + " " + name,
-                                ApiFields.amount(counter.path("value"))));
+                                Quantity.amountOrZero(counter.path("value"))));
         return amounts;
     }
 

@@ -2,11 +2,11 @@ package io.leme.controllers.scheduler.device;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.controllers.config.DeviceMatcher;
-import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.scheduler.filter.Obstacle;
 import io.leme.controllers.scheduler.filter.UnschedulableException;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ApiException;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +80,7 @@ record DeviceRequest(KubeObject claim, String name, JsonNode json, KubeObject de
     private static boolean has(Device device, String capacity, JsonNode wanted) {
         JsonNode present = device.named("capacity", capacity).path("value");
         return !present.isMissingNode()
-                && ApiFields.amount(present).compareTo(ApiFields.amount(wanted)) >= 0;
+                && Quantity.amountOrZero(present).compareTo(Quantity.amountOrZero(wanted)) >= 0;
     }
 
     private static boolean matches(

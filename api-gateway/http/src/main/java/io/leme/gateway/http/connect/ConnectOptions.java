@@ -9,6 +9,7 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.http.session.PortServer;
 import io.leme.gateway.http.session.StreamOptions;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.machinery.meta.JsonFields;
 import java.util.List;
 
 /// The options of a connection as the object that admission sees, such as `PodExecOptions`.
@@ -23,7 +24,7 @@ final class ConnectOptions {
         options.put("kind", subresource.kind().kind()).put("apiVersion", "v1");
         switch (subresource.name()) {
             case "proxy" ->
-                    putText(
+                    JsonFields.putUnlessEmpty(
                             options,
                             "path",
                             ProxyRequest.path((RequestInfo.OfResource) exchange.info()));
@@ -32,19 +33,13 @@ final class ConnectOptions {
                 STREAMS.stream()
                         .filter(name -> query.flag(name).orElse(false))
                         .forEach(name -> options.put(name, true));
-                putText(options, "container", query.text("container"));
+                JsonFields.putUnlessEmpty(options, "container", query.text("container"));
             }
         }
         if (subresource.name().equals("exec")) {
             query.all("command").forEach(options.putArray("command")::add);
         }
         return options;
-    }
-
-    private static void putText(ObjectNode options, String name, String text) {
-        if (!text.isEmpty()) {
-            options.put(name, text);
-        }
     }
 
     private static void putPorts(ObjectNode options, Query query) {

@@ -7,6 +7,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.JsonFields;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -45,9 +46,7 @@ record AggregatedDiscovery(ResourceCatalog catalog) {
     private static ArrayNode group(ArrayNode items, String name) {
         ObjectNode group = items.addObject();
         ObjectNode metadata = group.putObject("metadata");
-        if (!name.isEmpty()) {
-            metadata.put("name", name);
-        }
+        JsonFields.putUnlessEmpty(metadata, "name", name);
         return group.putArray("versions");
     }
 

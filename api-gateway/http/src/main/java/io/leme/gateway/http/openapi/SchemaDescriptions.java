@@ -4,11 +4,10 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.leme.machinery.meta.BundledText;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.StringReader;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Objects;
 import java.util.Properties;
 
 /// Descriptions of messages, fields and parameters. The build takes most of them out of the Java
@@ -43,10 +42,8 @@ final class SchemaDescriptions {
 
     private static Properties read(String file) {
         var texts = new Properties();
-        try (var stream = SchemaDescriptions.class.getResourceAsStream(file)) {
-            texts.load(
-                    new InputStreamReader(
-                            Objects.requireNonNull(stream, file), StandardCharsets.UTF_8));
+        try {
+            texts.load(new StringReader(BundledText.read(SchemaDescriptions.class, file)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.meta.JsonFields;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -42,9 +43,7 @@ final class ObjectListEncoder {
         if (list.resourceVersion() != 0) {
             metadata.put("resourceVersion", Long.toString(list.resourceVersion()));
         }
-        if (!list.continueToken().isEmpty()) {
-            metadata.put("continue", list.continueToken());
-        }
+        JsonFields.putUnlessEmpty(metadata, "continue", list.continueToken());
         list.remainingItemCount().ifPresent(count -> metadata.put("remainingItemCount", count));
         return metadata;
     }

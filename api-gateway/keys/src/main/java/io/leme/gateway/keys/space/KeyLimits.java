@@ -1,9 +1,9 @@
 package io.leme.gateway.keys.space;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.gateway.admission.pod.ResourceAmounts;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.format.Quantity;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,7 @@ public final class KeyLimits {
                                 && spec.path("scopeSelector").path("matchExpressions").isEmpty())
                 .map(spec -> spec.path("hard").path(name))
                 .filter(JsonNode::isValueNode)
-                .mapToLong(limit -> ResourceAmounts.of(limit).min(GREATEST).longValue())
+                .mapToLong(limit -> Quantity.amountOrZero(limit).min(GREATEST).longValue())
                 .min()
                 .orElse(otherwise);
     }

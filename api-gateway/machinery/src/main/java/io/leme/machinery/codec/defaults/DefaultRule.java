@@ -3,6 +3,7 @@ package io.leme.machinery.codec.defaults;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.meta.JsonFields;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ record DefaultRule(
     /// Sets the default if the field is unset and the condition holds. The structures on the path
     /// must exist.
     void apply(ObjectNode object) {
-        JsonNode owner = at(object, path.subList(0, path.size() - 1));
+        JsonNode owner = JsonFields.at(object, path.subList(0, path.size() - 1));
         if (owner instanceof ObjectNode target
                 && condition.test(object)
                 && isUnset(target.path(path.getLast()))) {
@@ -70,14 +71,6 @@ record DefaultRule(
                 };
     }
 
-    private static JsonNode at(JsonNode object, List<String> path) {
-        JsonNode node = object;
-        for (String name : path) {
-            node = node.path(name);
-        }
-        return node;
-    }
-
     private static Predicate<JsonNode> condition(String word, String operand) {
         String[] sides = operand.split("=", 2);
         return switch (word) {
@@ -89,7 +82,7 @@ record DefaultRule(
     }
 
     private static Predicate<JsonNode> has(List<String> path) {
-        return object -> !at(object, path).isMissingNode();
+        return object -> !JsonFields.at(object, path).isMissingNode();
     }
 
     private static Predicate<JsonNode> isOneOf(String field, List<String> values) {
@@ -128,7 +121,7 @@ record DefaultRule(
     private static UnaryOperator<JsonNode> source(String text) {
         if (text.startsWith("=")) {
             List<String> other = path(text.substring(1));
-            return object -> at(object, other);
+            return object -> JsonFields.at(object, other);
         }
         try {
             JsonNode constant = JsonText.parseAny(text.getBytes(StandardCharsets.UTF_8));

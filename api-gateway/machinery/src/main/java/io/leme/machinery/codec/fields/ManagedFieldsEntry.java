@@ -3,6 +3,7 @@ package io.leme.machinery.codec.fields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.JsonFields;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -72,14 +73,10 @@ record ManagedFieldsEntry(
         entry.put("manager", name);
         entry.put("operation", applies ? APPLY : UPDATE);
         entry.put("apiVersion", apiVersion);
-        if (!time.isEmpty()) {
-            entry.put("time", time);
-        }
+        JsonFields.putUnlessEmpty(entry, "time", time);
         entry.put("fieldsType", "FieldsV1");
         entry.set(FIELDS, fields.toJson());
-        if (!subresource.isEmpty()) {
-            entry.put("subresource", subresource);
-        }
+        JsonFields.putUnlessEmpty(entry, "subresource", subresource);
         return entry;
     }
 

@@ -1,5 +1,6 @@
 package io.leme.machinery.meta.format;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
@@ -87,6 +88,13 @@ public final class Quantity {
                         .map(each -> decimal(each.setScale(MILLI_SCALE, RoundingMode.CEILING)))
                         .orElse(canonical)
                 : canonical;
+    }
+
+    /// The numeric value of a field; zero if it is absent or invalid.
+    public static BigDecimal amountOrZero(JsonNode field) {
+        return field.isMissingNode()
+                ? BigDecimal.ZERO
+                : amount(field.asText("")).orElse(BigDecimal.ZERO);
     }
 
     /// The numeric value of a quantity; empty if it is invalid.

@@ -2,6 +2,7 @@ package io.leme.machinery.meta.option;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.GoText;
@@ -71,9 +72,7 @@ public record WriteOptions(
         if (force) {
             object.put("force", true);
         }
-        if (!fieldManager.isEmpty()) {
-            object.put("fieldManager", fieldManager);
-        }
+        JsonFields.putUnlessEmpty(object, "fieldManager", fieldManager);
         return object.put("fieldValidation", fieldValidation.text());
     }
 

@@ -2,6 +2,7 @@ package io.leme.machinery.meta.status;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.machinery.meta.JsonFields;
 import java.util.List;
 
 /// A Kubernetes `Status` (`v1`): the body of every error and of a completed delete.
@@ -48,10 +49,10 @@ public record ApiStatus(
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         json.put("kind", "Status").put("apiVersion", "v1");
         ObjectNode metadata = json.putObject("metadata");
-        putIfPresent(metadata, "continue", continueToken);
+        JsonFields.putUnlessEmpty(metadata, "continue", continueToken);
         json.put("status", success ? "Success" : "Failure");
-        putIfPresent(json, "message", message);
-        putIfPresent(json, "reason", reason);
+        JsonFields.putUnlessEmpty(json, "message", message);
+        JsonFields.putUnlessEmpty(json, "reason", reason);
         if (!details.equals(StatusDetails.NONE) || SHOWN_EMPTY.contains(reason)) {
             json.set("details", detailsJson());
         }
@@ -63,28 +64,22 @@ public record ApiStatus(
 
     private ObjectNode detailsJson() {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
-        putIfPresent(json, "name", details.name());
-        putIfPresent(json, "group", details.group());
-        putIfPresent(json, "kind", details.kind());
-        putIfPresent(json, "uid", details.uid());
+        JsonFields.putUnlessEmpty(json, "name", details.name());
+        JsonFields.putUnlessEmpty(json, "group", details.group());
+        JsonFields.putUnlessEmpty(json, "kind", details.kind());
+        JsonFields.putUnlessEmpty(json, "uid", details.uid());
         if (!details.causes().isEmpty()) {
             var causes = json.putArray("causes");
             for (StatusCause cause : details.causes()) {
                 ObjectNode one = causes.addObject();
-                putIfPresent(one, "reason", cause.reason());
-                putIfPresent(one, "message", cause.message());
-                putIfPresent(one, "field", cause.field());
+                JsonFields.putUnlessEmpty(one, "reason", cause.reason());
+                JsonFields.putUnlessEmpty(one, "message", cause.message());
+                JsonFields.putUnlessEmpty(one, "field", cause.field());
             }
         }
         if (details.retryAfterSeconds() > 0) {
             json.put("retryAfterSeconds", details.retryAfterSeconds());
         }
         return json;
-    }
-
-    private static void putIfPresent(ObjectNode json, String field, String value) {
-        if (!value.isEmpty()) {
-            json.put(field, value);
-        }
     }
 }

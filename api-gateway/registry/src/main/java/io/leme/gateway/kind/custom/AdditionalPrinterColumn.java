@@ -1,20 +1,17 @@
 package io.leme.gateway.kind.custom;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.NullNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.gateway.registry.HumanDuration;
 import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.codec.GoJson;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
-import java.util.TreeMap;
 
 /// An entry of `additionalPrinterColumns`: a table column whose cells are read by a JSONPath.
 final class AdditionalPrinterColumn {
@@ -52,19 +49,8 @@ final class AdditionalPrinterColumn {
 
     private static String text(JsonNode value) {
         return value.isContainerNode()
-                ? new String(GoJson.of(sorted(value)), StandardCharsets.UTF_8)
+                ? new String(GoJson.of(JsonFields.sorted(value)), StandardCharsets.UTF_8)
                 : value.asText("<no value>");
-    }
-
-    private static JsonNode sorted(JsonNode value) {
-        if (value.isArray()) {
-            return JsonNodeFactory.instance
-                    .arrayNode()
-                    .addAll(value.valueStream().map(AdditionalPrinterColumn::sorted).toList());
-        }
-        Map<String, JsonNode> fields = new TreeMap<>();
-        value.properties().forEach(each -> fields.put(each.getKey(), sorted(each.getValue())));
-        return value.isObject() ? new ObjectNode(JsonNodeFactory.instance, fields) : value;
     }
 
     private static JsonNode age(String time, Instant now) {

@@ -11,6 +11,7 @@ import io.leme.gateway.registry.ScaleView;
 import io.leme.gateway.registry.SubresourceView;
 import io.leme.machinery.codec.fields.ReplicasOwners;
 import io.leme.machinery.codec.text.SettledParts;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
@@ -202,8 +203,8 @@ final class CustomResourceStrategy implements ResourceStrategy {
         if (path.isEmpty()) {
             return;
         }
-        JsonNode value = ScaleView.at(object, names(path));
-        boolean stored = current != null && value.equals(ScaleView.at(current, names(path)));
+        JsonNode value = JsonFields.at(object, names(path));
+        boolean stored = current != null && value.equals(JsonFields.at(current, names(path)));
         if (!stored && !value.isMissingNode() && !value.isTextual()) {
             errors.add(wrongType(path, path, value, "string", ""));
         }
@@ -271,7 +272,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
                 names(scale.path("specReplicasPath").asText("")),
                 names(scale.path("statusReplicasPath").asText("")),
                 object ->
-                        selector.isEmpty() ? "" : ScaleView.at(object, names(selector)).asText(""),
+                        selector.isEmpty() ? "" : JsonFields.at(object, names(selector)).asText(""),
                 new ReplicasOwners(replicasPaths(version)));
     }
 
@@ -340,7 +341,7 @@ final class CustomResourceStrategy implements ResourceStrategy {
         }
 
         private boolean hasReplicas(ObjectNode object) {
-            return ScaleView.at(object, scale.specPath()).isNumber();
+            return JsonFields.at(object, scale.specPath()).isNumber();
         }
 
         private String field() {

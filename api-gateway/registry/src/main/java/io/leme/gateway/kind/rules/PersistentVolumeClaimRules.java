@@ -118,9 +118,9 @@ public final class PersistentVolumeClaimRules implements KindRules {
                             "spec is immutable after creation except resources.requests and "
                                     + "volumeAttributesClassName for bound claims");
         }
-        BigDecimal wanted = amount(claim.tree().at(REQUESTED));
-        boolean less = wanted.compareTo(amount(current.at(REQUESTED))) < 0;
-        if (less && wanted.compareTo(amount(current.at("/status/capacity/storage"))) <= 0) {
+        BigDecimal wanted = Quantity.amountOrZero(claim.tree().at(REQUESTED));
+        boolean less = wanted.compareTo(Quantity.amountOrZero(current.at(REQUESTED))) < 0;
+        if (less && wanted.compareTo(Quantity.amountOrZero(current.at("/status/capacity/storage"))) <= 0) {
             claim.at("spec.resources.requests.storage")
                     .forbidden("field can not be less than status.capacity");
         }
@@ -201,7 +201,7 @@ public final class PersistentVolumeClaimRules implements KindRules {
     }
 
     private static void checkSize(ValidatedField size) {
-        BigDecimal bytes = amount(size.value());
+        BigDecimal bytes = Quantity.amountOrZero(size.value());
         if (bytes.signum() < 0) {
             size.invalid(bytes.longValue(), "must be a valid resource quantity");
         }
@@ -209,9 +209,5 @@ public final class PersistentVolumeClaimRules implements KindRules {
 
     private static String text(JsonNode source, String part) {
         return source.path(part).asText("");
-    }
-
-    private static BigDecimal amount(JsonNode quantity) {
-        return Quantity.amount(quantity.asText("")).orElse(BigDecimal.ZERO);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.ApiFields;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import java.time.Instant;
 import java.util.stream.Stream;
@@ -110,9 +111,7 @@ record ContainerReport(ObjectNode json) {
 
     void waitFor(String reason, String message) {
         ObjectNode waiting = json.putObject(STATE).putObject("waiting").put("reason", reason);
-        if (!message.isEmpty()) {
-            waiting.put("message", message);
-        }
+        JsonFields.putUnlessEmpty(waiting, "message", message);
         setProbed(false, false);
     }
 

@@ -3,7 +3,6 @@ package io.leme.simulation.node.volume;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
@@ -14,6 +13,7 @@ import io.leme.machinery.apiclient.DefaultStorageClass;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.SimulationKeys;
+import io.leme.machinery.meta.format.Quantity;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.placement.Operator;
 import io.leme.machinery.view.ClaimPhase;
@@ -84,7 +84,7 @@ public final class SimulatedProvisioner extends ObjectController {
     }
 
     private static boolean hasGrown(KubeObject claim) {
-        BigDecimal capacity = ApiFields.amount(claim.status().at("/capacity/storage"));
+        BigDecimal capacity = Quantity.amountOrZero(claim.status().at("/capacity/storage"));
         return claim.asClaim().bytes().compareTo(capacity) > 0;
     }
 
