@@ -1,13 +1,13 @@
 package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.file.DurableFiles;
 import io.leme.machinery.pki.IdentityFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /// The layout of the data directory of `leme up`.
 ///
@@ -33,12 +33,10 @@ public record UpDataDirectory(Path root) {
     /// An entry that is none of these, of the lock and of those that a file system or a user hides
     /// there.
     public Optional<Path> entryBesides(List<Path> allowed) throws IOException {
-        try (Stream<Path> entries = Files.list(root)) {
-            return entries.filter(each -> !allowed.contains(each) && !each.equals(lock()))
-                    .map(Path::getFileName)
-                    .filter(name -> !name.toString().matches("(?s)lost\\+found|\\..*"))
-                    .findFirst();
-        }
+        return DurableFiles.children(root).stream().filter(each -> !allowed.contains(each) && !each.equals(lock()))
+                .map(Path::getFileName)
+                .filter(name -> !name.toString().matches("(?s)lost\\+found|\\..*"))
+                .findFirst();
     }
 
     /// Directory of keys and certificates.

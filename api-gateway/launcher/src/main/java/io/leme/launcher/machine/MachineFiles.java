@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /// The files in `cluster/` of a data directory. Each is durable when it has been written.
 public record MachineFiles(UpDataDirectory data) {
@@ -102,11 +101,9 @@ public record MachineFiles(UpDataDirectory data) {
         }
         List<String> used = new ArrayList<>(inForce.files().values());
         settings().ifPresent(installed -> used.addAll(installed.flags().files().values()));
-        try (Stream<Path> staged = Files.list(folder)) {
-            for (Path file : staged.toList()) {
-                if (!used.contains(data.root().relativize(file).toString())) {
-                    Files.delete(file);
-                }
+        for (Path file : DurableFiles.children(folder)) {
+            if (!used.contains(data.root().relativize(file).toString())) {
+                Files.delete(file);
             }
         }
     }

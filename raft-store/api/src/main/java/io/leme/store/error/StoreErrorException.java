@@ -1,5 +1,6 @@
 package io.leme.store.error;
 
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 
 /// Carries a [StoreError] to the caller. It has no stack trace, because it is a response and not a
@@ -12,6 +13,12 @@ public final class StoreErrorException extends RuntimeException {
     public StoreErrorException(StoreError error) {
         super(error.text(), null, false, false);
         this.error = error;
+    }
+
+    public static void throwIfPresent(Optional<StoreError> refusal) {
+        if (refusal.isPresent()) {
+            throw new StoreErrorException(refusal.get());
+        }
     }
 
     /// Returns the exception that a future failed with, without the wrappers of its stages.

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// Builds the data directory of an initial member of a new cluster, from the state of a snapshot or
 /// of another store. The directories of all initial members must be built from the same state, or
@@ -140,10 +139,8 @@ public final class DataDirectoryBuilder {
     }
 
     private static void requireEmpty(Path target) throws IOException {
-        try (Stream<Path> files = Files.list(target)) {
-            if (files.anyMatch(file -> !IGNORED.contains(file.getFileName().toString()))) {
-                throw new IOException("data-dir \"" + target + "\" is not empty");
-            }
+        if (DurableFiles.children(target).stream().anyMatch(file -> !IGNORED.contains(file.getFileName().toString()))) {
+            throw new IOException("data-dir \"" + target + "\" is not empty");
         }
     }
 }

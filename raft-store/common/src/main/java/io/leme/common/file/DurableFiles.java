@@ -149,6 +149,13 @@ public final class DurableFiles {
         }
     }
 
+    /// The entries of a directory, sorted by name.
+    public static List<Path> children(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.list(directory)) {
+            return paths.sorted().toList();
+        }
+    }
+
     private static Path draft(Path file) {
         return file.resolveSibling(file.getFileName() + ".tmp");
     }

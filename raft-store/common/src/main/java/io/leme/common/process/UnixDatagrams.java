@@ -33,15 +33,15 @@ final class UnixDatagrams {
     private static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
     private static final MethodHandle SOCKET =
-            link("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT), ERRNO);
+            CLibrary.link("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT), ERRNO);
     private static final MethodHandle SENDTO =
-            link(
+            CLibrary.link(
                     "sendto",
                     FunctionDescriptor.of(
                             JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG, JAVA_INT, ADDRESS, JAVA_INT),
                     ERRNO);
     private static final MethodHandle CLOSE =
-            link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
+            CLibrary.link("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
     private UnixDatagrams() {}
 
@@ -107,15 +107,9 @@ final class UnixDatagrams {
     }
 
     private static IOException failure(MemorySegment state) {
-        MethodHandle strerror = link("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));
+        MethodHandle strerror = CLibrary.link("strerror", FunctionDescriptor.of(ADDRESS, JAVA_INT));
         var text = (MemorySegment) call(strerror, errno(state));
         return new IOException(text.reinterpret(Long.MAX_VALUE).getString(0));
-    }
-
-    private static MethodHandle link(
-            String name, FunctionDescriptor signature, Linker.Option... options) {
-        Linker linker = Linker.nativeLinker();
-        return linker.downcallHandle(linker.defaultLookup().findOrThrow(name), signature, options);
     }
 
     // Method handles declare Throwable, but C functions throw nothing.

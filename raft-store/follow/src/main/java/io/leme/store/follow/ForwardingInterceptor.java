@@ -319,11 +319,8 @@ final class ForwardingInterceptor implements ServerInterceptor {
                 new CallerCommand(
                         caller.identity().user(), caller.identity().authRevision(), command);
         try (ReadView view = replica.parts.state().open()) {
-            Optional<StoreError> refusal =
-                    new CommandAccessCheck(auth, view.rows()).refusal(asCaller);
-            if (refusal.isPresent()) {
-                throw new StoreErrorException(refusal.get());
-            }
+            StoreErrorException.throwIfPresent(
+                    new CommandAccessCheck(auth, view.rows()).refusal(asCaller));
         }
     }
 

@@ -3,8 +3,8 @@ package io.leme.store.rpc;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.leme.store.consensus.Health.Verdict;
+import io.leme.store.net.NettyPorts;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelHandlerContext;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -63,7 +63,7 @@ final class ClientDrain implements Consumer<Verdict> {
             draining.forEach(ClientDrain::goAway);
             endStreams.run();
         } else if (round == GRACE_ROUNDS) {
-            draining.forEach(ClientDrain::abort);
+            draining.forEach(NettyPorts::disconnect);
         }
         round++;
     }
@@ -71,12 +71,5 @@ final class ClientDrain implements Consumer<Verdict> {
     /// gRPC's handler sends GOAWAY, and closes the connection after its last call.
     static void goAway(Channel connection) {
         var _ = connection.close();
-    }
-
-    private static void abort(Channel connection) {
-        ChannelHandlerContext belowGrpc = connection.pipeline().firstContext();
-        if (belowGrpc != null) {
-            var _ = belowGrpc.close();
-        }
     }
 }

@@ -12,7 +12,6 @@ import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /// The user who sent a request, with checks of the permissions that are valid at the moment of a
@@ -52,13 +51,13 @@ public final class Caller {
     }
 
     public void requireRead(KeyInterval range) {
-        throwIfPresent(auth.get().refusal(identity, Kind.READ, range));
+        StoreErrorException.throwIfPresent(auth.get().refusal(identity, Kind.READ, range));
     }
 
     public void requireRead(Transaction txn) {
         AuthState state = auth.get();
         if (state.enabled()) {
-            throwIfPresent(new KeyAccessCheck(state, identity, lease -> List.of()).refusal(txn));
+            StoreErrorException.throwIfPresent(new KeyAccessCheck(state, identity, lease -> List.of()).refusal(txn));
             requireKnownRevision();
         }
     }
@@ -87,7 +86,7 @@ public final class Caller {
     /// Required to renew a lease, because its keys depend on it.
     void requireWriteOfLease(ReadView view, long lease) {
         for (Bytes key : view.leaseKeys(lease)) {
-            throwIfPresent(auth.get().refusal(identity, Kind.WRITE, KeyInterval.single(key)));
+            StoreErrorException.throwIfPresent(auth.get().refusal(identity, Kind.WRITE, KeyInterval.single(key)));
         }
     }
 
@@ -97,24 +96,18 @@ public final class Caller {
     }
 
     public void requireRoot() {
-        throwIfPresent(auth.get().refusalToAdminister(identity));
+        StoreErrorException.throwIfPresent(auth.get().refusalToAdminister(identity));
     }
 
     /// Requires an authenticated user.
     public void requireUser() {
-        throwIfPresent(auth.get().refusalOfAnonymous(identity));
+        StoreErrorException.throwIfPresent(auth.get().refusalOfAnonymous(identity));
     }
 
     /// Requires root, or the user of this name.
     void requireRootOr(String user) {
         if (!identity.user().equals(user)) {
             requireRoot();
-        }
-    }
-
-    private static void throwIfPresent(Optional<StoreError> refusal) {
-        if (refusal.isPresent()) {
-            throw new StoreErrorException(refusal.get());
         }
     }
 }

@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.leme.common.process.CLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
@@ -106,14 +107,13 @@ public final class BackgroundThreads {
 
     /// Adds to the nice value of the main thread. Where a filter refuses the calls, nothing
     /// changes.
-    @SuppressWarnings({"restricted", "IllegalCatch"}) // invokeExact declares Throwable
+    @SuppressWarnings("IllegalCatch") // invokeExact declares Throwable
     static void lower(long thread) {
         long call = Objects.requireNonNull(SET_ATTRIBUTES);
         try (Arena arena = Arena.ofConfined()) {
-            Linker linker = Linker.nativeLinker();
             MethodHandle syscall =
-                    linker.downcallHandle(
-                            linker.defaultLookup().findOrThrow("syscall"),
+                    CLibrary.link(
+                            "syscall",
                             FunctionDescriptor.of(
                                     JAVA_LONG, JAVA_LONG, JAVA_LONG, ADDRESS, JAVA_LONG, JAVA_LONG),
                             Linker.Option.firstVariadicArg(1));

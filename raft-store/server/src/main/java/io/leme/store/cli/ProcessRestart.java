@@ -5,6 +5,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.leme.common.process.CLibrary;
 import io.leme.common.process.LogQueue;
 import io.leme.store.base.Ticker;
 import java.io.IOException;
@@ -84,18 +85,16 @@ public final class ProcessRestart {
         return words;
     }
 
-    @SuppressWarnings("restricted")
     private static void execute(List<String> arguments, List<String> environment) throws Throwable {
-        Linker linker = Linker.nativeLinker();
         MethodHandle syscall =
-                linker.downcallHandle(
-                        linker.defaultLookup().findOrThrow("syscall"),
+                CLibrary.link(
+                        "syscall",
                         FunctionDescriptor.of(
                                 JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
                         Linker.Option.firstVariadicArg(1));
         MethodHandle execve =
-                linker.downcallHandle(
-                        linker.defaultLookup().findOrThrow("execve"),
+                CLibrary.link(
+                        "execve",
                         FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS));
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment program =

@@ -2,6 +2,7 @@ package io.leme.store.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.base.Bytes;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
@@ -27,7 +28,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Restores the store in a data directory of `leme up`, unless a member of the backup's cluster is
 /// running: clients could not tell the two clusters apart.
@@ -153,16 +153,14 @@ public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
         }
         for (String part : List.of("store", "cluster", "pki", "lock")) {
             if (Files.exists(root.resolve(part))) {
-                try (Stream<Path> tree = Files.walk(root.resolve(part))) {
-                    for (Path file : tree.toList()) {
-                        var view =
-                                Files.getFileAttributeView(
-                                        file,
-                                        PosixFileAttributeView.class,
-                                        LinkOption.NOFOLLOW_LINKS);
-                        view.setOwner(wanted.owner());
-                        view.setGroup(wanted.group());
-                    }
+                for (Path file : DurableFiles.tree(root.resolve(part))) {
+                    var view =
+                            Files.getFileAttributeView(
+                                    file,
+                                    PosixFileAttributeView.class,
+                                    LinkOption.NOFOLLOW_LINKS);
+                    view.setOwner(wanted.owner());
+                    view.setGroup(wanted.group());
                 }
             }
         }

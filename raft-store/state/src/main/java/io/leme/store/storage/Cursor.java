@@ -1,37 +1,9 @@
 package io.leme.store.storage;
 
-import io.leme.store.base.Bytes;
 import java.nio.ByteBuffer;
 
 /// Iterates over rows in key order, starting before the first one. Used by one thread.
-public interface Cursor extends AutoCloseable {
-    /// Moves to the next row; false when there is none.
-    boolean next();
-
-    /// Moves on to the first row whose key is not below `target`; false when there is none. The
-    /// cursor must be new or stand on a row below `target`, and must not be a reverse one.
-    default boolean seek(Bytes target) {
-        while (next()) {
-            if (key().compareTo(target) >= 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /// Moves a reverse cursor on to the last row whose key is below `target`; false when there is
-    /// none. The cursor must stand on a row that is not below `target`.
-    default boolean seekBelow(Bytes target) {
-        while (next()) {
-            if (key().compareTo(target) < 0) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    Bytes key();
-
+public interface Cursor extends KeyCursor, AutoCloseable {
     /// The value of the current row, valid until the cursor moves. Values are fetched only by this
     /// method, so that scans over keys are cheap.
     ByteBuffer value();

@@ -219,10 +219,8 @@ final class ReplayedState implements AutoCloseable {
     void copyTo(Path directory) throws IOException {
         Path copy = root.resolve("copy");
         applier.checkpoint(copy);
-        try (Stream<Path> files = Files.list(copy)) {
-            for (Path file : files.toList()) {
-                Files.move(file, directory.resolve(file.getFileName()));
-            }
+        for (Path file : DurableFiles.children(copy)) {
+            Files.move(file, directory.resolve(file.getFileName()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.leme.store.offline.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.leme.common.file.DurableFiles;
 import io.leme.common.protobuf.RawProtobuf;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.MemberDirectory.Owner;
@@ -14,7 +15,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /// Recognizes the write-ahead log that `etcdutl snapshot restore` leaves, and reads the identity of
@@ -73,11 +73,9 @@ public final class RestoredEtcdLog {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".wal"))
-                    .toList();
-        }
+        return DurableFiles.children(directory).stream().map(file -> file.getFileName().toString())
+                .filter(name -> name.endsWith(".wal"))
+                .toList();
     }
 
     private boolean isUnused(DataInputStream frames) {

@@ -4,9 +4,9 @@ import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.leme.common.process.CLibrary;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
@@ -14,7 +14,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Removes files from the kernel's page cache on 64-bit Linux, for which the JDK has no call.
-@SuppressWarnings("restricted")
 final class PageCache {
     private static final Logger LOG = LoggerFactory.getLogger(PageCache.class);
     private static final int READ_ONLY_CLOSE_ON_EXEC = 0x80000;
@@ -54,9 +53,8 @@ final class PageCache {
         static final MethodHandle CLOSE = link("close", JAVA_INT);
 
         private static MethodHandle link(String name, MemoryLayout... parameters) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow(name),
+            return CLibrary.link(
+                    name,
                     FunctionDescriptor.of(JAVA_INT, parameters));
         }
     }

@@ -1,5 +1,6 @@
 package io.leme.store.ratis.log;
 
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,11 +46,6 @@ record Segment(Path file, long first, OptionalLong last) {
 
     /// None if it is no directory.
     static List<Path> children(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.toList();
-        }
+        return Files.isDirectory(directory) ? DurableFiles.children(directory) : List.of();
     }
 }

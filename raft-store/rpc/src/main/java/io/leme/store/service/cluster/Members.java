@@ -260,7 +260,7 @@ public final class Members {
 
     private CompletableFuture<Void> checkAdd(boolean asLearner) {
         return settings.strict && !settings.oddVoters
-                ? strict.refusalToAdd(list(), asLearner).thenAccept(Members::failIfPresent)
+                ? strict.refusalToAdd(list(), asLearner).thenAccept(StoreErrorException::throwIfPresent)
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -326,10 +326,10 @@ public final class Members {
         if (settings.oddVoters && list().stream().allMatch(it -> it.id() == id || it.learner())) {
             List<Long> spares = eligibleToVote().stream().filter(other -> other != id).toList();
             return strict.refusalToHandOver(spares, READY_PROGRESS)
-                    .thenAccept(Members::failIfPresent);
+                    .thenAccept(StoreErrorException::throwIfPresent);
         }
         return settings.strict && !member.learner()
-                ? strict.refusalToRemove(list(), member).thenAccept(Members::failIfPresent)
+                ? strict.refusalToRemove(list(), member).thenAccept(StoreErrorException::throwIfPresent)
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -421,12 +421,6 @@ public final class Members {
 
     private MemberRecord require(long id) {
         return find(id).orElseThrow(() -> new StoreErrorException(StoreError.MEMBER_NOT_FOUND));
-    }
-
-    private static void failIfPresent(Optional<StoreError> refusal) {
-        if (refusal.isPresent()) {
-            throw new StoreErrorException(refusal.get());
-        }
     }
 
     /// As etcd checks peer URLs: `http://host:port`, without a path.

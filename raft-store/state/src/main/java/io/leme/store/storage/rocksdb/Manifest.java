@@ -1,5 +1,6 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.store.storage.CorruptionException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -136,8 +136,6 @@ record Manifest(Path directory, String name, long syncedBytes) {
     }
 
     private static List<String> namesIn(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).toList();
-        }
+        return DurableFiles.children(directory).stream().map(file -> file.getFileName().toString()).toList();
     }
 }
