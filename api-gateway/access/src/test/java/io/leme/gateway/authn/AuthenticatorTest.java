@@ -212,7 +212,9 @@ class AuthenticatorTest {
         open("ours");
         Path authority = temporary.resolve("ours/ca.crt");
         return new CertificateAuthenticator(
-                PemFiles.reloadedCertificates(authority)::latest, RevocationCheck.Source.WITHOUT_LIST, Clock.fixed(now, ZoneOffset.UTC));
+                PemFiles.reloadedCertificates(authority)::latest,
+                RevocationCheck.Source.WITHOUT_LIST,
+                Clock.fixed(now, ZoneOffset.UTC));
     }
 
     private Credentials showing(String authority, CertificateProfile profile) {

@@ -130,6 +130,7 @@ class CertificateAuthenticatorTest {
     }
 
     private Authenticator authenticator() {
-        return new CertificateAuthenticator(root::chain, RevocationCheck.Source.WITHOUT_LIST, clock.withZone(ZoneOffset.UTC));
+        return new CertificateAuthenticator(
+                root::chain, RevocationCheck.Source.WITHOUT_LIST, clock.withZone(ZoneOffset.UTC));
     }
 }

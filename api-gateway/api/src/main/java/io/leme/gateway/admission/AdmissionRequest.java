@@ -108,4 +108,9 @@ public record AdmissionRequest(
     public ApiException invalid(List<FieldError> errors) {
         return ApiErrors.invalid(kind.groupKind(), name, errors);
     }
+
+    /// The same for one field that is forbidden.
+    public ApiException invalid(String field, String why) {
+        return invalid(List.of(FieldError.forbidden(field, why)));
+    }
 }

@@ -11,7 +11,6 @@ import java.util.regex.Pattern;
 public record BrowserSettings(
         List<String> transportSecurity, List<Pattern> allowedOrigins, boolean console) {
     public static final BrowserSettings NONE = new BrowserSettings(List.of(), List.of(), false);
-    public static final BrowserSettings CONSOLE = new BrowserSettings(List.of(), List.of(), true);
 
     public BrowserSettings {
         transportSecurity = List.copyOf(transportSecurity);

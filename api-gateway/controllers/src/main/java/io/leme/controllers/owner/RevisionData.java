@@ -40,6 +40,7 @@ public final class RevisionData {
         ObjectNode data = JsonNodeFactory.instance.objectNode();
         ObjectNode patch = data.putObject("spec").putObject("template").put(DIRECTIVE, "replace");
         template.properties().forEach(field -> patch.set(field.getKey(), field.getValue()));
+        // The gateway stores keys in the order in which they arrive.
         return JsonFields.sorted(data);
     }
 

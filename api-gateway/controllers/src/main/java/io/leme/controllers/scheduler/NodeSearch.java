@@ -120,8 +120,7 @@ final class NodeSearch {
                         .orElseGet(() -> feasible(candidates, filters, diagnosis));
         if (!feasible.isEmpty()) {
             NodeInfo best = Informer.ignoringUnreadable(() -> ranking.best(pod, feasible, devices));
-            return new Verdict.Fits(
-                    best, volumes.plan(best), devices.flatMap(each -> each.plan(best)));
+            return new Verdict.Fits(volumes.plan(best), devices.flatMap(each -> each.plan(best)));
         }
         obstacles.addAll(diagnosis.obstacles());
         String deallocation = devices.map(dynamicResources::afterRejection).orElse(NO_DEALLOCATION);

@@ -11,8 +11,7 @@ import java.util.Set;
 
 /// The result of one attempt to schedule a pod.
 sealed interface Verdict {
-    record Fits(NodeInfo node, VolumePlan volumes, Optional<DevicePlan> devices)
-            implements Verdict {}
+    record Fits(VolumePlan volumes, Optional<DevicePlan> devices) implements Verdict {}
 
     /// A resource claim of the pod is not there yet. As in kube-scheduler, that is not reported.
     record AwaitsClaim() implements Verdict {}

@@ -170,7 +170,8 @@ record ObjectVersions(
         reference.put("resource", key.resource().resource());
         JsonFields.putUnlessEmpty(reference, "namespace", key.name().namespace());
         reference.put("name", key.name().name());
-        latest().ifPresent(object -> JsonFields.putUnlessEmpty(reference, "uid", ObjectMeta.of(object).uid()));
+        latest().ifPresent(object ->
+                JsonFields.putUnlessEmpty(reference, "uid", ObjectMeta.of(object).uid()));
         if (!readable) {
             json.put("unreadable", "a value can't be decrypted or decoded");
         }

@@ -33,7 +33,8 @@ public record UpDataDirectory(Path root) {
     /// An entry that is none of these, of the lock and of those that a file system or a user hides
     /// there.
     public Optional<Path> entryBesides(List<Path> allowed) throws IOException {
-        return DurableFiles.children(root).stream().filter(each -> !allowed.contains(each) && !each.equals(lock()))
+        return DurableFiles.children(root).stream()
+                .filter(each -> !allowed.contains(each) && !each.equals(lock()))
                 .map(Path::getFileName)
                 .filter(name -> !name.toString().matches("(?s)lost\\+found|\\..*"))
                 .findFirst();

@@ -123,7 +123,9 @@ class StoreRefusalTest {
                 new TrustSettings(
                         Optional.empty(),
                         Optional.of(missingTokens),
-                        new TokenKeyFiles(keys.identity("service-accounts").key(), List.of(keys.identity("service-accounts").certificate())),
+                        new TokenKeyFiles(
+                                keys.identity("service-accounts").key(),
+                                List.of(keys.identity("service-accounts").certificate())),
                         Optional.empty(),
                         Optional.empty());
         var settings =

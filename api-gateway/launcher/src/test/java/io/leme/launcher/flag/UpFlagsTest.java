@@ -82,7 +82,9 @@ class UpFlagsTest {
         GatewaySettings gateway = ParsedFlags.up().gateway();
 
         assertThat(gateway.serving())
-                .isEqualTo(ServingSettings.standardWith(BrowserSettings.CONSOLE));
+                .isEqualTo(
+                        ServingSettings.standardWith(
+                                new BrowserSettings(List.of(), List.of(), true)));
         assertThat(gateway.storage())
                 .isEqualTo(
                         StorageSettings.of(EncryptionSettings.NONE, gateway.storage().history()));

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ObjectSchema;
-import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.schema.ZeroValues;
 import io.leme.machinery.codec.syntax.TreeReader;
 import io.leme.machinery.codec.syntax.YamlErrors;
@@ -32,11 +31,6 @@ public final class ObjectDecoder {
 
     private final KindSchemas schemas;
     private final ProtobufReader protobuf;
-
-    /// For the built-in kinds alone.
-    public ObjectDecoder(ProtobufSchemas schemas) {
-        this(new KindSchemas(schemas));
-    }
 
     /// For built-in and custom kinds; only built-in kinds have a protobuf form.
     public ObjectDecoder(KindSchemas schemas) {

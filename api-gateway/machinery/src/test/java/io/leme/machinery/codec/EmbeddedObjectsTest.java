@@ -3,6 +3,7 @@ package io.leme.machinery.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.option.FieldValidation;
@@ -15,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Objects inside of others: whole ones say their apiVersion and kind, and those that only have
 /// metadata do not.
 class EmbeddedObjectsTest {
-    private final ObjectDecoder decoder = new ObjectDecoder(SharedSchemas.BUILT_IN);
+    private final ObjectDecoder decoder =
+            new ObjectDecoder(new KindSchemas(SharedSchemas.BUILT_IN));
 
     @ParameterizedTest
     @CsvSource(

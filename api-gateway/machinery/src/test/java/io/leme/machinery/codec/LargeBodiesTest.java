@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.codec.patch.PatchReader;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
@@ -69,7 +70,7 @@ class LargeBodiesTest {
                                                             + "}")));
 
             assertTooLarge(() ->
-                    new ObjectDecoder(SCHEMAS)
+                    new ObjectDecoder(new KindSchemas(SCHEMAS))
                             .decode(BodyFormat.PROTOBUF, body, POD, FieldValidation.WARN));
         }
     }
@@ -120,7 +121,8 @@ class LargeBodiesTest {
     }
 
     private static DecodedObject decode(BodyFormat format, String text) {
-        return new ObjectDecoder(SCHEMAS).decode(format, bytes(text), POD, FieldValidation.WARN);
+        return new ObjectDecoder(new KindSchemas(SCHEMAS))
+                .decode(format, bytes(text), POD, FieldValidation.WARN);
     }
 
     private static <T> T charged(Supplier<T> work) {

@@ -29,7 +29,7 @@ class ObjectDecoderTest {
             new GroupVersionKind("coordination.k8s.io", "v1", "Lease");
 
     private final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
-    private final ObjectDecoder decoder = new ObjectDecoder(schemas);
+    private final ObjectDecoder decoder = new ObjectDecoder(new KindSchemas(schemas));
 
     @Test
     void anAbsentEnvelopeIsFilledAndComesFirst() {

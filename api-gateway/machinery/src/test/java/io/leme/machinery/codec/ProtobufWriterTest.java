@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.google.protobuf.UnknownFieldSet;
 import io.leme.machinery.codec.schema.FieldType;
+import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.MessageSchema;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
@@ -30,7 +31,7 @@ class ProtobufWriterTest {
 
     private final ProtobufSchemas schemas = SharedSchemas.BUILT_IN;
     private final ProtobufWriter writer = new ProtobufWriter(schemas);
-    private final ObjectDecoder decoder = new ObjectDecoder(schemas);
+    private final ObjectDecoder decoder = new ObjectDecoder(new KindSchemas(schemas));
 
     static List<ObjectNode> objects() throws IOException {
         var file = ProtobufWriterTest.class.getResourceAsStream("protobuf-objects.yaml");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.codec.text.LazyTree;
@@ -24,7 +25,7 @@ import java.util.Optional;
 /// The objects from which fuzz targets begin, and what must hold for any object that is accepted.
 public final class SampleObjects {
     public static final ProtobufSchemas SCHEMAS = ProtobufSchemas.load();
-    public static final ObjectDecoder DECODER = new ObjectDecoder(SCHEMAS);
+    public static final ObjectDecoder DECODER = new ObjectDecoder(new KindSchemas(SCHEMAS));
     static final ProtobufWriter WRITER = new ProtobufWriter(SCHEMAS);
 
     /// One document for each object.

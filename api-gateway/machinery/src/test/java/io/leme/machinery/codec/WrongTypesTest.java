@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.SharedSchemas;
 import io.leme.machinery.codec.syntax.SingleQuotedJson;
 import io.leme.machinery.meta.GroupVersionKind;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WrongTypesTest {
     private static final GroupVersionKind POD = new GroupVersionKind("", "v1", "Pod");
 
-    private final ObjectDecoder decoder = new ObjectDecoder(SharedSchemas.BUILT_IN);
+    private final ObjectDecoder decoder =
+            new ObjectDecoder(new KindSchemas(SharedSchemas.BUILT_IN));
 
     @ParameterizedTest
     @CsvSource(

@@ -66,7 +66,13 @@ public final class Bytes implements ByteSource, Comparable<Bytes> {
 
     /// A number as [ByteOutput#fixed64] writes it.
     public static Bytes fixed64(long number) {
-        var output = new ArrayOutput(Long.BYTES);
+        return EMPTY.withFixed64(number);
+    }
+
+    /// These bytes, followed by a number as [ByteOutput#fixed64] writes it.
+    public Bytes withFixed64(long number) {
+        var output = new ArrayOutput(length + Long.BYTES);
+        output.raw(this);
         output.fixed64(number);
         return output.toBytes();
     }

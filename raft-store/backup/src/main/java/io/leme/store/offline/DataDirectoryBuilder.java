@@ -139,7 +139,8 @@ public final class DataDirectoryBuilder {
     }
 
     private static void requireEmpty(Path target) throws IOException {
-        if (DurableFiles.children(target).stream().anyMatch(file -> !IGNORED.contains(file.getFileName().toString()))) {
+        if (DurableFiles.children(target).stream()
+                .anyMatch(file -> !IGNORED.contains(file.getFileName().toString()))) {
             throw new IOException("data-dir \"" + target + "\" is not empty");
         }
     }

@@ -33,7 +33,8 @@ final class UnixDatagrams {
     private static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
     private static final MethodHandle SOCKET =
-            CLibrary.link("socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT), ERRNO);
+            CLibrary.link(
+                    "socket", FunctionDescriptor.of(JAVA_INT, JAVA_INT, JAVA_INT, JAVA_INT), ERRNO);
     private static final MethodHandle SENDTO =
             CLibrary.link(
                     "sendto",

@@ -57,7 +57,8 @@ public final class Caller {
     public void requireRead(Transaction txn) {
         AuthState state = auth.get();
         if (state.enabled()) {
-            StoreErrorException.throwIfPresent(new KeyAccessCheck(state, identity, lease -> List.of()).refusal(txn));
+            StoreErrorException.throwIfPresent(
+                    new KeyAccessCheck(state, identity, lease -> List.of()).refusal(txn));
             requireKnownRevision();
         }
     }
@@ -86,7 +87,8 @@ public final class Caller {
     /// Required to renew a lease, because its keys depend on it.
     void requireWriteOfLease(ReadView view, long lease) {
         for (Bytes key : view.leaseKeys(lease)) {
-            StoreErrorException.throwIfPresent(auth.get().refusal(identity, Kind.WRITE, KeyInterval.single(key)));
+            StoreErrorException.throwIfPresent(
+                    auth.get().refusal(identity, Kind.WRITE, KeyInterval.single(key)));
         }
     }
 

@@ -93,9 +93,7 @@ public final class ProcessRestart {
                                 JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
                         Linker.Option.firstVariadicArg(1));
         MethodHandle execve =
-                CLibrary.link(
-                        "execve",
-                        FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS));
+                CLibrary.link("execve", FunctionDescriptor.of(JAVA_INT, ADDRESS, ADDRESS, ADDRESS));
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment program =
                     arena.allocateFrom(System.getProperty("java.home") + "/bin/java");

@@ -89,7 +89,7 @@ public final class BackupImport {
     }
 
     /// Builds data directories with the storage engine and the log that members use.
-    static DataDirectoryBuilder builder(StoreSettings settings) {
+    public static DataDirectoryBuilder builder(StoreSettings settings) {
         return new DataDirectoryBuilder(
                 settings,
                 RocksBackend::open,

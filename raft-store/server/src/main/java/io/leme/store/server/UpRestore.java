@@ -156,9 +156,7 @@ public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
                 for (Path file : DurableFiles.tree(root.resolve(part))) {
                     var view =
                             Files.getFileAttributeView(
-                                    file,
-                                    PosixFileAttributeView.class,
-                                    LinkOption.NOFOLLOW_LINKS);
+                                    file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
                     view.setOwner(wanted.owner());
                     view.setGroup(wanted.group());
                 }

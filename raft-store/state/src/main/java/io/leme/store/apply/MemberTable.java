@@ -62,8 +62,8 @@ final class MemberTable {
                 if (registry.removed().contains(id)) {
                     throw new StoreErrorException(StoreError.MEMBER_NOT_FOUND);
                 }
-                rows.delete(Table.META, key(MEMBER, id));
-                rows.put(Table.META, key(REMOVED, id), Bytes.EMPTY);
+                rows.delete(Table.META, MEMBER.withFixed64(id));
+                rows.put(Table.META, REMOVED.withFixed64(id), Bytes.EMPTY);
             }
             case MemberChange.Update(long id, List<String> urls) -> {
                 requireUnusedUrls(registry, id, urls);
@@ -89,8 +89,9 @@ final class MemberTable {
     /// Deletes all current and removed members.
     static void clear(IndexedBatch rows) {
         MemberRegistry registry = read(rows);
-        registry.members().forEach(member -> rows.delete(Table.META, key(MEMBER, member.id())));
-        registry.removed().forEach(id -> rows.delete(Table.META, key(REMOVED, id)));
+        registry.members()
+                .forEach(member -> rows.delete(Table.META, MEMBER.withFixed64(member.id())));
+        registry.removed().forEach(id -> rows.delete(Table.META, REMOVED.withFixed64(id)));
     }
 
     /// Removes all members and `founders` but `self`, which is stored even if it was removed.
@@ -100,10 +101,10 @@ final class MemberTable {
         registry.members().forEach(member -> others.add(member.id()));
         others.remove(self.id());
         for (long other : others) {
-            rows.delete(Table.META, key(MEMBER, other));
-            rows.put(Table.META, key(REMOVED, other), Bytes.EMPTY);
+            rows.delete(Table.META, MEMBER.withFixed64(other));
+            rows.put(Table.META, REMOVED.withFixed64(other), Bytes.EMPTY);
         }
-        rows.delete(Table.META, key(REMOVED, self.id()));
+        rows.delete(Table.META, REMOVED.withFixed64(self.id()));
         put(rows, self);
     }
 
@@ -128,7 +129,7 @@ final class MemberTable {
         row.texts(member.peerUrls());
         row.texts(member.clientUrls());
         row.flag(member.learner());
-        rows.put(Table.META, key(MEMBER, member.id()), row.toBytes());
+        rows.put(Table.META, MEMBER.withFixed64(member.id()), row.toBytes());
     }
 
     /// Reads the registry. Members are sorted by id as unsigned numbers.
@@ -143,12 +144,5 @@ final class MemberTable {
     private static MemberRecord decode(long id, ByteInput row) {
         return new MemberRecord(
                 id, row.text(), row.texts(), row.texts(), row.hasMore() && row.flag());
-    }
-
-    private static Bytes key(Bytes prefix, long id) {
-        var key = new ArrayOutput(prefix.length() + Long.BYTES);
-        key.raw(prefix);
-        key.fixed64(id);
-        return key.toBytes();
     }
 }

@@ -61,7 +61,7 @@ public final class SplitBatch implements Batch {
         }
 
         replaced.clear();
-        part.put(Table.META, undoKey(writtenParts++), undo.toBytes());
+        part.put(Table.META, UNDO.withFixed64(writtenParts++), undo.toBytes());
         part.put(Table.META, StateFormat.KEY, StateFormat.row(StateFormat.UNFINISHED));
         backend.write(part);
         part = backend.newBatch();
@@ -73,7 +73,7 @@ public final class SplitBatch implements Batch {
     /// Returns the last part, which the caller writes.
     public Batch lastPart() {
         for (long number = 0; number < writtenParts; number++) {
-            part.delete(Table.META, undoKey(number));
+            part.delete(Table.META, UNDO.withFixed64(number));
         }
         return part;
     }
@@ -85,11 +85,11 @@ public final class SplitBatch implements Batch {
             return;
         }
         long parts = 0;
-        while (backend.get(Table.META, undoKey(parts)) != null) {
+        while (backend.get(Table.META, UNDO.withFixed64(parts)) != null) {
             parts++;
         }
         while (parts > 0) {
-            Bytes key = undoKey(--parts);
+            Bytes key = UNDO.withFixed64(--parts);
             Batch batch = backend.newBatch();
             var undo = new ByteInput(Objects.requireNonNull(backend.get(Table.META, key)));
             while (undo.hasMore()) {
@@ -111,13 +111,6 @@ public final class SplitBatch implements Batch {
                 .filter(table -> table.number() == number)
                 .findAny()
                 .orElseThrow();
-    }
-
-    private static Bytes undoKey(long part) {
-        var key = new ArrayOutput(UNDO.length() + Long.BYTES);
-        key.raw(UNDO);
-        key.fixed64(part);
-        return key.toBytes();
     }
 
     @Override

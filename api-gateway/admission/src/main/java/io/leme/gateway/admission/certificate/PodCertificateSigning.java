@@ -6,9 +6,7 @@ import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RequesterPermissions;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.meta.status.GoText;
-import java.util.List;
 
 /// Lets a pod certificate be issued, denied or failed only by users with the verb `sign` for its
 /// signer. In kube-apiserver this is part of validation, so it can't be switched off, and a refusal
@@ -31,13 +29,9 @@ public record PodCertificateSigning(RequesterPermissions permissions) implements
         User user = request.requester();
         if (!SignerPermissions.allows(permissions, user, "sign", signer)) {
             throw request.invalid(
-                    List.of(
-                            FieldError.forbidden(
-                                    "spec.signerName",
-                                    "User %s is not permitted to \"sign\" for signer %s"
-                                            .formatted(
-                                                    GoText.quoted(user.name()),
-                                                    GoText.quoted(signer)))));
+                    "spec.signerName",
+                    "User %s is not permitted to \"sign\" for signer %s"
+                            .formatted(GoText.quoted(user.name()), GoText.quoted(signer)));
         }
     }
 }

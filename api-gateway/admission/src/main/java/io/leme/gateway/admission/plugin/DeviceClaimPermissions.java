@@ -8,8 +8,6 @@ import io.leme.gateway.admission.ObjectLookup;
 import io.leme.gateway.admission.PermissionCheck;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.FieldError;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -66,8 +64,7 @@ public record DeviceClaimPermissions(
     private void checkAdminAccess(AdmissionRequest request, String path, List<JsonNode> entries) {
         int first = entries.stream().map(DeviceClaimPermissions::isForAdmin).toList().indexOf(true);
         if (first >= 0 && !allowsAdminAccess(request.namespace())) {
-            throw refusal(
-                    request,
+            throw request.invalid(
                     path + "[" + first + "]." + ADMIN_ACCESS,
                     ("admin access to devices requires the `%s: true` label on the containing"
                                     + " namespace")
@@ -92,8 +89,7 @@ public record DeviceClaimPermissions(
                 Stream.of("allocation", "reservedFor")
                         .allMatch(field -> status.path(field).equals(before.path(field)));
         if (!same && !allows(request.requester(), verb -> access(verb, "binding", "", ""))) {
-            throw refusal(
-                    request,
+            throw request.invalid(
                     "status.allocation",
                     "changing status.allocation or status.reservedFor requires"
                             + " resource=\"resourceclaims/binding\", verb=\"update\" permission");
@@ -110,8 +106,7 @@ public record DeviceClaimPermissions(
                         : List.of("arbitrary-node:");
         for (String driver : changedDrivers(status.path("devices"), before.path("devices"))) {
             if (prefixes.stream().noneMatch(prefix -> mayReport(request, prefix, driver))) {
-                throw refusal(
-                        request,
+                throw request.invalid(
                         "status.devices",
                         "changing status.devices requires resource=\"resourceclaims/driver\","
                                 + " verb=\"["
@@ -164,9 +159,5 @@ public record DeviceClaimPermissions(
         GroupResource claims = DeviceUsage.CLAIMS;
         return new PermissionCheck.ResourceAccess(
                 verb, claims.group(), claims.resource(), subresource, namespace, name);
-    }
-
-    private static ApiException refusal(AdmissionRequest request, String field, String why) {
-        return request.invalid(List.of(FieldError.forbidden(field, why)));
     }
 }

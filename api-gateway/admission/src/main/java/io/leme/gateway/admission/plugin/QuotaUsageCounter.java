@@ -107,7 +107,8 @@ public final class QuotaUsageCounter {
         JsonNode charged = quota.path("status").path("used");
         return used.entrySet().stream()
                 .anyMatch(each ->
-                        Quantity.amountOrZero(charged.path(each.getKey())).compareTo(each.getValue())
+                        Quantity.amountOrZero(charged.path(each.getKey()))
+                                        .compareTo(each.getValue())
                                 > 0);
     }
 

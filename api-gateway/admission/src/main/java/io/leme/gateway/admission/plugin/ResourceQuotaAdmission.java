@@ -223,7 +223,8 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         for (String name : limited) {
             BigDecimal sum = Quantity.amountOrZero(used.path(name)).add(amount(wanted, name));
             sums.put(name, ResourceAmounts.text(sum, hard.path(name).asText("")));
-            if (sum.compareTo(Quantity.amountOrZero(hard.path(name))) > 0 && !isZero(wanted, name)) {
+            if (sum.compareTo(Quantity.amountOrZero(hard.path(name))) > 0
+                    && !isZero(wanted, name)) {
                 exceeded.add(name);
             }
         }

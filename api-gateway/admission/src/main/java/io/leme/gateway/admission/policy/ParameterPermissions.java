@@ -8,9 +8,6 @@ import io.leme.gateway.admission.PermissionCheck;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.User;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.FieldError;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -40,8 +37,7 @@ public record ParameterPermissions(PolicyContext context) implements AdmissionPl
 
     private void requireKind(AdmissionRequest request, GroupVersionKind kind) {
         if (!allows(request, "get", Optional.of(kind), ANY, ANY)) {
-            throw forbidden(
-                    request,
+            throw request.invalid(
                     "spec.paramKind",
                     ("user %s must have \"get\" permission on all objects of the referenced"
                                     + " paramKind (kind=%s, apiVersion=%s)")
@@ -70,8 +66,7 @@ public record ParameterPermissions(PolicyContext context) implements AdmissionPl
                                 .map(each ->
                                         "resolve paramKind &{%s %s}"
                                                 .formatted(each.apiVersion(), each.kind()));
-        throw forbidden(
-                request,
+        throw request.invalid(
                 "spec.paramRef",
                 unknown.map(step ->
                                 ("unable to %s to determine minimum required permissions and %s"
@@ -112,9 +107,5 @@ public record ParameterPermissions(PolicyContext context) implements AdmissionPl
                         .collect(Collectors.joining(" "));
         return "&{%s %s [%s] map[%s]}"
                 .formatted(user.name(), user.uid(), String.join(" ", user.groups()), extra);
-    }
-
-    private static ApiException forbidden(AdmissionRequest request, String field, String why) {
-        return request.invalid(List.of(FieldError.forbidden(field, why)));
     }
 }

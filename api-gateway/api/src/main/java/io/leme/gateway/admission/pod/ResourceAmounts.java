@@ -15,7 +15,10 @@ public final class ResourceAmounts {
 
     public static Map<String, BigDecimal> all(JsonNode quantities) {
         Map<String, BigDecimal> amounts = new TreeMap<>();
-        quantities.properties().forEach(each -> amounts.put(each.getKey(), Quantity.amountOrZero(each.getValue())));
+        quantities
+                .properties()
+                .forEach(
+                        each -> amounts.put(each.getKey(), Quantity.amountOrZero(each.getValue())));
         return amounts;
     }
 

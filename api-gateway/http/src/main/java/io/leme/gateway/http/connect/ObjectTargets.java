@@ -1,7 +1,9 @@
 package io.leme.gateway.http.connect;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
@@ -9,7 +11,6 @@ import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.NodeView;
 import io.leme.machinery.view.PodView;
 import java.util.Optional;
@@ -27,17 +28,15 @@ record ObjectTargets(
     ///
     /// @throws ApiException NotFound
     ObjectNode get(String plural, NamespacedName name) {
-        var resource = new GroupVersionResource("", "v1", plural);
-        return catalog.get().find(resource).orElseThrow().get(name, "").tree();
+        return resource(plural).get(name, "").tree();
     }
 
     Optional<ObjectNode> find(String plural, NamespacedName name) {
-        try {
-            return Optional.of(get(plural, name));
-        } catch (ApiException failure) {
-            failure.throwUnless(StatusReason.NOT_FOUND);
-            return Optional.empty();
-        }
+        return resource(plural).find(name, "").map(ApiObject::tree);
+    }
+
+    private Resource resource(String plural) {
+        return catalog.get().find(new GroupVersionResource("", "v1", plural)).orElseThrow();
     }
 
     /// @throws ApiException NotFound if there is no such node

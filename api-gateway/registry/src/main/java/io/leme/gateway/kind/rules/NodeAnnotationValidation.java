@@ -17,11 +17,11 @@ final class NodeAnnotationValidation {
     static void check(ValidatedField node, JsonNode current) {
         ValidatedField annotations = node.at("metadata").at("annotations");
         JsonNode before = current.at("/metadata/annotations");
-        if (isChanged(annotations.at(TAINTS), before)) {
+        if (annotations.at(TAINTS).isChangedFrom(before)) {
             JsonNode taints = AnnotationJson.list(annotations, TAINTS, "taints");
             NodeRules.taints(annotations.at(TAINTS).with(taints));
         }
-        if (isChanged(annotations.at(AVOIDED), before)) {
+        if (annotations.at(AVOIDED).isChangedFrom(before)) {
             JsonNode avoided = AnnotationJson.value(annotations, AVOIDED).path("preferAvoidPods");
             annotations
                     .at(AVOIDED)
@@ -42,9 +42,5 @@ final class NodeAnnotationValidation {
                     .at("Controller")
                     .invalid(false, "must point to a controller");
         }
-    }
-
-    private static boolean isChanged(ValidatedField annotation, JsonNode before) {
-        return !annotation.value().equals(before.path(annotation.name()));
     }
 }

@@ -120,7 +120,9 @@ public final class PersistentVolumeClaimRules implements KindRules {
         }
         BigDecimal wanted = Quantity.amountOrZero(claim.tree().at(REQUESTED));
         boolean less = wanted.compareTo(Quantity.amountOrZero(current.at(REQUESTED))) < 0;
-        if (less && wanted.compareTo(Quantity.amountOrZero(current.at("/status/capacity/storage"))) <= 0) {
+        if (less
+                && wanted.compareTo(Quantity.amountOrZero(current.at("/status/capacity/storage")))
+                        <= 0) {
             claim.at("spec.resources.requests.storage")
                     .forbidden("field can not be less than status.capacity");
         }

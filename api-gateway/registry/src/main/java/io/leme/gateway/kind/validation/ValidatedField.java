@@ -204,9 +204,14 @@ public final class ValidatedField {
         return fits;
     }
 
+    /// Whether the value differs from the one in the stored structure.
+    public boolean isChangedFrom(JsonNode stored) {
+        return !value.equals(stored.path(step));
+    }
+
     /// Reports a value that differs from the one in the stored structure.
     public void requireSameAsIn(JsonNode stored) {
-        if (!value.equals(stored.path(step))) {
+        if (isChangedFrom(stored)) {
             invalid("field is immutable");
         }
     }

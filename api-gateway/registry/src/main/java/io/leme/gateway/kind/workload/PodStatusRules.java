@@ -68,7 +68,7 @@ final class PodStatusRules {
             status.at(QOS_CLASS).requireSameAsIn(before);
         }
         ValidatedField nominated = status.at("nominatedNodeName");
-        if (nominated.isNonEmpty() && isChanged(nominated, before)) {
+        if (nominated.isNonEmpty() && nominated.isChangedFrom(before)) {
             nominated.validate(NameRules::dnsSubdomain);
             if (current.path("spec").has("nodeName")) {
                 nominated.forbidden("may not be set on pods that are already bound to a node");
@@ -83,7 +83,7 @@ final class PodStatusRules {
                     .validate(NameRules::qualifiedName);
         }
         for (String list : List.of("podIPs", "hostIPs")) {
-            if (isChanged(status.at(list), before)) {
+            if (status.at(list).isChangedFrom(before)) {
                 addresses(status.at(list));
             }
         }
@@ -102,10 +102,6 @@ final class PodStatusRules {
         if (owner.at(GENERATION).number() < 0) {
             owner.at(GENERATION).invalid("must be a non-negative integer");
         }
-    }
-
-    private static boolean isChanged(ValidatedField field, JsonNode before) {
-        return !field.value().equals(before.path(field.name()));
     }
 
     private static void addresses(ValidatedField list) {

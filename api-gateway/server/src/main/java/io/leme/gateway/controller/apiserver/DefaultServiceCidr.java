@@ -12,6 +12,7 @@ import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import java.time.InstantSource;
 import java.util.List;
@@ -93,10 +94,7 @@ public final class DefaultServiceCidr {
 
     /// Whether a controller has said that it is ready, or that it is not.
     private static boolean hasVerdict(ObjectNode cidr) {
-        return cidr.at("/status/conditions")
-                .valueStream()
-                .anyMatch(each ->
-                        each.path("type").asText("").equals("Ready")
-                                && !ConditionStatus.UNKNOWN.is(each.path("status")));
+        Condition ready = Condition.find(cidr.path("status"), "Ready");
+        return ready.exists() && !ready.is(ConditionStatus.UNKNOWN);
     }
 }

@@ -73,7 +73,8 @@ public final class RestoredEtcdLog {
         if (!Files.isDirectory(directory)) {
             return List.of();
         }
-        return DurableFiles.children(directory).stream().map(file -> file.getFileName().toString())
+        return DurableFiles.children(directory).stream()
+                .map(file -> file.getFileName().toString())
                 .filter(name -> name.endsWith(".wal"))
                 .toList();
     }

@@ -53,9 +53,7 @@ final class PageCache {
         static final MethodHandle CLOSE = link("close", JAVA_INT);
 
         private static MethodHandle link(String name, MemoryLayout... parameters) {
-            return CLibrary.link(
-                    name,
-                    FunctionDescriptor.of(JAVA_INT, parameters));
+            return CLibrary.link(name, FunctionDescriptor.of(JAVA_INT, parameters));
         }
     }
 }

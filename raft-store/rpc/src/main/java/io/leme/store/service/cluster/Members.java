@@ -260,7 +260,8 @@ public final class Members {
 
     private CompletableFuture<Void> checkAdd(boolean asLearner) {
         return settings.strict && !settings.oddVoters
-                ? strict.refusalToAdd(list(), asLearner).thenAccept(StoreErrorException::throwIfPresent)
+                ? strict.refusalToAdd(list(), asLearner)
+                        .thenAccept(StoreErrorException::throwIfPresent)
                 : CompletableFuture.completedFuture(null);
     }
 
@@ -329,7 +330,8 @@ public final class Members {
                     .thenAccept(StoreErrorException::throwIfPresent);
         }
         return settings.strict && !member.learner()
-                ? strict.refusalToRemove(list(), member).thenAccept(StoreErrorException::throwIfPresent)
+                ? strict.refusalToRemove(list(), member)
+                        .thenAccept(StoreErrorException::throwIfPresent)
                 : CompletableFuture.completedFuture(null);
     }
 

@@ -4,10 +4,8 @@ import io.leme.common.cli.CommandLine;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.config.StoreSettings.Request;
 import io.leme.store.offline.DataDirectoryBuilder;
-import io.leme.store.ratis.RatisNode;
-import io.leme.store.server.RatisSettingsFactory;
+import io.leme.store.server.BackupImport;
 import io.leme.store.server.UpRestore;
-import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +36,7 @@ final class DataDirectoryOptions {
                     PosixFilePermissions.asFileAttribute(
                             PosixFilePermissions.fromString("rwx------")));
         }
-        return new DataDirectoryBuilder(
-                settings,
-                RocksBackend::open,
-                log -> RatisNode.createEmpty(RatisSettingsFactory.of(settings, log)));
+        return BackupImport.builder(settings);
     }
 
     private static StoreSettings settings(CommandLine line) {

@@ -119,8 +119,8 @@ class SwitchoverTest extends TwoSites {
         follow();
         try (var rival = new Site(folder.resolve("rival"), "").start("--follow=" + source.url);
                 var command = follower.command(OutputStream.nullOutputStream())) {
-            assertThatThrownBy(
-                            () -> command.promote(0, false, () -> rival.promote(0).contains("Promoted")))
+            assertThatThrownBy(() ->
+                            command.promote(0, false, () -> rival.promote(0).contains("Promoted")))
                     .hasMessageContaining("another standby");
 
             eventually(

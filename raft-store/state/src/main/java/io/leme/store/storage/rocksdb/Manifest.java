@@ -136,6 +136,8 @@ record Manifest(Path directory, String name, long syncedBytes) {
     }
 
     private static List<String> namesIn(Path directory) throws IOException {
-        return DurableFiles.children(directory).stream().map(file -> file.getFileName().toString()).toList();
+        return DurableFiles.children(directory).stream()
+                .map(file -> file.getFileName().toString())
+                .toList();
     }
 }
