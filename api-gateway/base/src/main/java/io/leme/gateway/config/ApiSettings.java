@@ -36,45 +36,6 @@ public record ApiSettings(
         Activity activity) {
     public static final Duration DEFAULT_MAX_RULE_AGE = Duration.ofSeconds(10);
 
-    /// The default settings.
-    public static final ApiSettings STANDARD =
-            defaults(AuthorizationSettings.ByFlags.STANDARD, false, ServiceRouting.CLUSTER_IP);
-
-    /// The settings of `leme up`, whose callers without credentials are `system:anonymous` and
-    /// whose nodes may join by bootstrap tokens, as in clusters that kubeadm creates.
-    ///
-    /// @param simulated whether its kubelets are mostly simulated
-    public static ApiSettings ofCluster(boolean simulated, ServiceRouting routing) {
-        return defaults(
-                simulated ? new AuthorizationSettings.OfSimulation() : STANDARD.authorization,
-                true,
-                routing);
-    }
-
-    /// The settings for the backup of a cluster. Its bootstrap tokens and its roles for anonymous
-    /// callers let nobody in, because they were not made for this server.
-    public static ApiSettings ofBackup(ServiceRouting routing) {
-        return defaults(STANDARD.authorization, false, routing);
-    }
-
-    /// @param joinable whether bootstrap tokens and the roles of anonymous callers apply
-    private static ApiSettings defaults(
-            AuthorizationSettings authorization, boolean joinable, ServiceRouting routing) {
-        return new ApiSettings(
-                Optional.empty(),
-                ServiceSettings.STANDARD,
-                authorization,
-                joinable ? AnonymousAccess.BY_ROLES_OR_FILE : AnonymousAccess.HEALTH_AND_VERSION,
-                AdmissionSettings.STANDARD,
-                ReleaseSettings.STANDARD,
-                new TokenNames(List.of(), List.of(), Optional.empty(), Optional.empty()),
-                joinable,
-                IdentityProviders.NONE,
-                routing,
-                DEFAULT_MAX_RULE_AGE,
-                Activity.STANDARD);
-    }
-
     /// The names in service account tokens.
     ///
     /// @param issuers the one of new tokens first; tokens of all are accepted; empty for the

@@ -23,23 +23,8 @@ public record StorageSettings(
         Duration leaseReuse,
         Duration compactionInterval,
         HistoryRetention history) {
-    public static final StorageSettings STANDARD =
-            of(EncryptionSettings.NONE, HistoryRetention.OFF);
-
     public StorageSettings {
         overrides = Map.copyOf(overrides);
-    }
-
-    /// The defaults, with this encryption and history.
-    public static StorageSettings of(EncryptionSettings encryption, HistoryRetention history) {
-        return new StorageSettings(
-                encryption,
-                false,
-                Map.of(),
-                Duration.ofHours(1),
-                Duration.ofMinutes(1),
-                Duration.ofMinutes(5),
-                history);
     }
 
     public StorageSettings with(EncryptionSettings other) {

@@ -3,7 +3,9 @@ package io.leme.launcher.flag;
 import io.leme.common.cli.CommandLine;
 import io.leme.controllers.config.WorkerSettings;
 import io.leme.gateway.config.Activity;
+import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.ApiSettings;
+import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.server.AdvertisedAddress;
@@ -108,8 +110,14 @@ final class UpOptions {
         }
         ApiSettings given = ApiOptions.settings(line);
         ApiSettings.ServiceRouting routing = given.routing();
-        ApiSettings standard =
-                backup ? ApiSettings.ofBackup(routing) : ApiSettings.ofCluster(simulated, routing);
+        // Anonymous callers and bootstrap tokens count as in a cluster of kubeadm. Those of a backup
+        // let nobody in, because its roles and tokens were not made for this server.
+        AnonymousAccess anonymous =
+                backup ? AnonymousAccess.HEALTH_AND_VERSION : AnonymousAccess.BY_ROLES_OR_FILE;
+        AuthorizationSettings authorization =
+                simulated && !backup
+                        ? new AuthorizationSettings.OfSimulation()
+                        : AuthorizationSettings.ByFlags.STANDARD;
         // Services are called at their endpoints, because a control plane may have no kube-proxy.
         boolean endpoints =
                 routing.endpoints()
@@ -119,16 +127,12 @@ final class UpOptions {
         return new ApiSettings(
                 address,
                 given.services(),
-                (authorizes ? given : standard).authorization(),
-                (line.isGiven("--anonymous-auth") || ApiOptions.allowsAll(given.authorization())
-                                ? given
-                                : standard)
-                        .anonymous(),
+                authorizes ? given.authorization() : authorization,
+                line.isGiven("--anonymous-auth") || ApiOptions.allowsAll(given.authorization()) ? given.anonymous() : anonymous,
                 given.admission(),
                 given.release(),
                 given.tokens(),
-                (line.isGiven("--enable-bootstrap-token-auth") ? given : standard)
-                        .bootstrapTokens(),
+                line.isGiven("--enable-bootstrap-token-auth") ? given.bootstrapTokens() : !backup,
                 given.providers(),
                 new ApiSettings.ServiceRouting(endpoints, routing.dnsFirst(), routing.egress()),
                 given.maxRuleAge(),

@@ -5,13 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.leme.client.error.StoreException;
 import io.leme.common.lifecycle.Closer;
-import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServiceSettings;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -19,6 +17,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.ParsedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.launcher.process.DefaultSettings;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.pki.CertificateProfile;
@@ -135,9 +134,9 @@ class StoreRefusalTest {
                         keys.identity("server"),
                         trust,
                         Set.of(),
-                        ApiSettings.STANDARD,
+                        DefaultSettings.API,
                         KubeletSettings.STANDARD,
-                        StorageSettings.STANDARD,
+                        DefaultSettings.STORAGE,
                         ServingSettings.STANDARD,
                         AuditSettings.NONE);
         try (var gateway = GatewayServer.open(settings, schemas)) {

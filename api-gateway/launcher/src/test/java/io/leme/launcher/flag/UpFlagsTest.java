@@ -9,13 +9,11 @@ import io.leme.common.cli.StoreCommands;
 import io.leme.common.cli.UsageException;
 import io.leme.fixtures.SourceTree;
 import io.leme.gateway.config.AnonymousAccess;
-import io.leme.gateway.config.ApiSettings;
 import io.leme.gateway.config.BrowserSettings;
-import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.StorageSettings;
 import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.command.UpFlags;
+import io.leme.launcher.process.DefaultSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,9 +85,9 @@ class UpFlagsTest {
                                 new BrowserSettings(List.of(), List.of(), true)));
         assertThat(gateway.storage())
                 .isEqualTo(
-                        StorageSettings.of(EncryptionSettings.NONE, gateway.storage().history()));
+                        DefaultSettings.storage(gateway.storage().history()));
         assertThat(gateway.api())
-                .isEqualTo(ApiSettings.ofCluster(false, ApiSettings.ServiceRouting.CLUSTER_IP));
+                .isEqualTo(DefaultSettings.API_OF_UP);
     }
 
     @Test

@@ -3,7 +3,7 @@ package io.leme.launcher.flag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.gateway.config.ApiSettings;
+import io.leme.launcher.process.DefaultSettings;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,7 +17,7 @@ class WorkerOptionsTest {
         assertThat(up.gateway().host()).isEqualTo("0.0.0.0");
         assertThat(up.host()).isEqualTo("127.0.0.1");
         assertThat(up.api().routing().endpoints()).isTrue();
-        assertThat(up.api().authorization()).isEqualTo(ApiSettings.STANDARD.authorization());
+        assertThat(up.api().authorization()).isEqualTo(DefaultSettings.API.authorization());
         assertThat(up.workers().orElseThrow().tokenTtl()).hasHours(24);
     }
 

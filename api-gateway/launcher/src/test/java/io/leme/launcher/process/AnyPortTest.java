@@ -21,7 +21,7 @@ class AnyPortTest {
     @Test
     void theServiceKubernetesLeadsToThePortThatWasOpened(@TempDir Path folder) throws Exception {
         Programs.require("etcd");
-        ApiSettings standard = ApiSettings.STANDARD;
+        ApiSettings standard = DefaultSettings.API;
         ApiSettings advertising =
                 new ApiSettings(
                         Optional.of(ADDRESS),

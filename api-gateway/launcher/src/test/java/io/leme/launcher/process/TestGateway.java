@@ -12,7 +12,6 @@ import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
@@ -80,7 +79,7 @@ public final class TestGateway implements AutoCloseable {
                         EnumSet.allOf(BuiltInController.class),
                         api,
                         KubeletSettings.STANDARD,
-                        StorageSettings.STANDARD,
+                        DefaultSettings.STORAGE,
                         ServingSettings.STANDARD,
                         AuditSettings.NONE);
         this.server = start.with(settings);
@@ -88,7 +87,7 @@ public final class TestGateway implements AutoCloseable {
 
     /// @param folder for everything; empty
     public static TestGateway start(Path folder) throws IOException {
-        return start(folder, ServerPorts.next(), ApiSettings.STANDARD);
+        return start(folder, ServerPorts.next(), DefaultSettings.API);
     }
 
     /// @param folder for everything; empty

@@ -10,6 +10,7 @@ import io.leme.controllers.informer.Informers;
 import io.leme.controllers.scheduler.Scheduler;
 import io.leme.gateway.config.ReleaseSettings;
 import io.leme.gateway.inprocess.ServedApi;
+import io.leme.launcher.process.DefaultSettings;
 import io.leme.launcher.process.TestGateway;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiTransport;
@@ -43,7 +44,7 @@ final class VirtualLeme implements StoryCluster {
     VirtualLeme(Path folder, Closer closer) throws IOException {
         var served = new CompletableFuture<ServedApi>();
         var release = new ReleaseSettings(Features.of(RELEASE), RuntimeConfig.STANDARD);
-        closer.add(TestGateway.start(folder, serving(release), clock, served::complete));
+        closer.add(TestGateway.start(folder, DefaultSettings.api(false, release), clock, served::complete));
         this.api = served.join();
         var informers = closer.add(new Informers(api.open(ADMIN, ""), api.memory()::addResident));
         var gateway =
@@ -84,22 +85,5 @@ final class VirtualLeme implements StoryCluster {
         nanos.addAndGet(Duration.ofSeconds(1).toNanos());
         clock.runDueTimers();
         eventually(clock::isIdle);
-    }
-
-    private static ApiSettings serving(ReleaseSettings release) {
-        ApiSettings usual = ApiSettings.STANDARD;
-        return new ApiSettings(
-                usual.advertisedAddress(),
-                usual.services(),
-                usual.authorization(),
-                usual.anonymous(),
-                usual.admission(),
-                release,
-                usual.tokens(),
-                usual.bootstrapTokens(),
-                usual.providers(),
-                usual.routing(),
-                usual.maxRuleAge(),
-                usual.activity());
     }
 }

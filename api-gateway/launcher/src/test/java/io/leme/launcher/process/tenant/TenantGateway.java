@@ -1,16 +1,14 @@
 package io.leme.launcher.process.tenant;
 
-import io.leme.gateway.config.ApiSettings;
-import io.leme.gateway.config.ApiSettings.ServiceRouting;
 import io.leme.gateway.config.AuditSettings;
 import io.leme.gateway.config.KubeletSettings;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.StorageSettings;
 import io.leme.gateway.config.StoreAccess;
 import io.leme.gateway.config.TokenKeyFiles;
 import io.leme.gateway.config.TrustSettings;
 import io.leme.gateway.server.GatewayServer;
+import io.leme.launcher.process.DefaultSettings;
 import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.TestGateway;
 import io.leme.machinery.meta.BuiltInController;
@@ -54,9 +52,9 @@ record TenantGateway(GatewayServer server, TenantClient client) implements AutoC
                                         Optional.of(authority),
                                         Optional.empty()),
                                 EnumSet.allOf(BuiltInController.class),
-                                ApiSettings.ofCluster(false, ServiceRouting.CLUSTER_IP),
+                                DefaultSettings.API_OF_UP,
                                 KubeletSettings.STANDARD,
-                                StorageSettings.STANDARD,
+                                DefaultSettings.STORAGE,
                                 ServingSettings.STANDARD,
                                 AuditSettings.NONE));
         return new TenantGateway(
