@@ -10,8 +10,6 @@ import java.util.Optional;
 /// @param generated whether Leme writes the file. Nothing is encrypted until it exists, and the
 ///   store refuses values under the keys that were retired from it.
 public record EncryptionSettings(Optional<Path> file, boolean reloads, boolean generated) {
-    public static final EncryptionSettings NONE = new EncryptionSettings(Optional.empty(), false);
-
     public EncryptionSettings(Optional<Path> file, boolean reloads) {
         this(file, reloads, false);
     }

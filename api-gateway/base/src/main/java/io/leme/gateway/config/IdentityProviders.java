@@ -9,7 +9,4 @@ import java.util.Optional;
 /// @param file an AuthenticationConfiguration, in place of those flags
 /// @param webhook reviews tokens that nothing else accepts
 public record IdentityProviders(
-        Optional<OpenIdSettings> openId, Optional<Path> file, Optional<WebhookSettings> webhook) {
-    public static final IdentityProviders NONE =
-            new IdentityProviders(Optional.empty(), Optional.empty(), Optional.empty());
-}
+        Optional<OpenIdSettings> openId, Optional<Path> file, Optional<WebhookSettings> webhook) {}

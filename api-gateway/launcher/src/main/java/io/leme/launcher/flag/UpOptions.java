@@ -110,7 +110,8 @@ final class UpOptions {
         }
         ApiSettings given = ApiOptions.settings(line);
         ApiSettings.ServiceRouting routing = given.routing();
-        // Anonymous callers and bootstrap tokens count as in a cluster of kubeadm. Those of a backup
+        // Anonymous callers and bootstrap tokens count as in a cluster of kubeadm. Those of a
+        // backup
         // let nobody in, because its roles and tokens were not made for this server.
         AnonymousAccess anonymous =
                 backup ? AnonymousAccess.HEALTH_AND_VERSION : AnonymousAccess.BY_ROLES_OR_FILE;
@@ -128,7 +129,9 @@ final class UpOptions {
                 address,
                 given.services(),
                 authorizes ? given.authorization() : authorization,
-                line.isGiven("--anonymous-auth") || ApiOptions.allowsAll(given.authorization()) ? given.anonymous() : anonymous,
+                line.isGiven("--anonymous-auth") || ApiOptions.allowsAll(given.authorization())
+                        ? given.anonymous()
+                        : anonymous,
                 given.admission(),
                 given.release(),
                 given.tokens(),

@@ -84,10 +84,8 @@ class UpFlagsTest {
                         ServingSettings.standardWith(
                                 new BrowserSettings(List.of(), List.of(), true)));
         assertThat(gateway.storage())
-                .isEqualTo(
-                        DefaultSettings.storage(gateway.storage().history()));
-        assertThat(gateway.api())
-                .isEqualTo(DefaultSettings.API_OF_UP);
+                .isEqualTo(DefaultSettings.storage(gateway.storage().history()));
+        assertThat(gateway.api()).isEqualTo(DefaultSettings.API_OF_UP);
     }
 
     @Test

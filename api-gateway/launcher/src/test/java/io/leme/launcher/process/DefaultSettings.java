@@ -33,9 +33,10 @@ public final class DefaultSettings {
                 joinable ? AnonymousAccess.BY_ROLES_OR_FILE : AnonymousAccess.HEALTH_AND_VERSION,
                 AdmissionSettings.STANDARD,
                 release,
-                new ApiSettings.TokenNames(List.of(), List.of(), Optional.empty(), Optional.empty()),
+                new ApiSettings.TokenNames(
+                        List.of(), List.of(), Optional.empty(), Optional.empty()),
                 joinable,
-                IdentityProviders.NONE,
+                new IdentityProviders(Optional.empty(), Optional.empty(), Optional.empty()),
                 ApiSettings.ServiceRouting.CLUSTER_IP,
                 ApiSettings.DEFAULT_MAX_RULE_AGE,
                 Activity.STANDARD);
@@ -43,7 +44,7 @@ public final class DefaultSettings {
 
     public static StorageSettings storage(HistoryRetention history) {
         return new StorageSettings(
-                EncryptionSettings.NONE,
+                new EncryptionSettings(Optional.empty(), false),
                 false,
                 Map.of(),
                 Duration.ofHours(1),

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
@@ -114,6 +115,14 @@ public final class DurableFiles {
     /// As [#force].
     public static void sync(Path path) {
         attempt("cannot synchronise " + path, () -> force(path));
+    }
+
+    /// Shortens a file, and syncs it.
+    public static void truncate(Path file, long bytes) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(bytes);
+            channel.force(true);
+        }
     }
 
     /// Syncs `root` and everything below it.

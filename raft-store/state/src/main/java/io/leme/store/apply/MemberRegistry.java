@@ -1,5 +1,7 @@
 package io.leme.store.apply;
 
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,5 +21,14 @@ public record MemberRegistry(List<MemberRecord> members, Set<Long> removed) {
 
     public Optional<MemberRecord> member(long id) {
         return members.stream().filter(member -> member.id() == id).findFirst();
+    }
+
+    /// Refuses peer URLs that another member than `owner` has.
+    public static void requireUnused(List<MemberRecord> members, long owner, List<String> urls) {
+        if (members.stream()
+                .filter(member -> member.id() != owner)
+                .anyMatch(member -> member.peerUrls().stream().anyMatch(urls::contains))) {
+            throw new StoreErrorException(StoreError.PEER_URL_EXISTS);
+        }
     }
 }

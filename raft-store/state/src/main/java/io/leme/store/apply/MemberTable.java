@@ -55,7 +55,7 @@ final class MemberTable {
                 if (registry.removed().contains(id) || registry.member(id).isPresent()) {
                     throw new StoreErrorException(StoreError.MEMBER_EXISTS);
                 }
-                requireUnusedUrls(registry, id, urls);
+                MemberRegistry.requireUnused(registry.members(), id, urls);
                 put(rows, new MemberRecord(id, "", urls, List.of(), learner));
             }
             case MemberChange.Remove(long id) -> {
@@ -66,7 +66,7 @@ final class MemberTable {
                 rows.put(Table.META, REMOVED.withFixed64(id), Bytes.EMPTY);
             }
             case MemberChange.Update(long id, List<String> urls) -> {
-                requireUnusedUrls(registry, id, urls);
+                MemberRegistry.requireUnused(registry.members(), id, urls);
                 MemberRecord current = member(registry, id);
                 put(
                         rows,
@@ -111,16 +111,6 @@ final class MemberTable {
     private static MemberRecord member(MemberRegistry registry, long id) {
         return registry.member(id)
                 .orElseThrow(() -> new StoreErrorException(StoreError.MEMBER_NOT_FOUND));
-    }
-
-    private static void requireUnusedUrls(MemberRegistry registry, long id, List<String> urls) {
-        boolean taken =
-                registry.members().stream()
-                        .filter(member -> member.id() != id)
-                        .anyMatch(member -> member.peerUrls().stream().anyMatch(urls::contains));
-        if (taken) {
-            throw new StoreErrorException(StoreError.PEER_URL_EXISTS);
-        }
     }
 
     private static void put(IndexedBatch rows, MemberRecord member) {

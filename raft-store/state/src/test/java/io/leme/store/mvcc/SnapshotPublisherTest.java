@@ -60,7 +60,7 @@ final class SnapshotPublisherTest {
             publisher.publish(
                     backend.snapshot(), StatePosition.FRESH.at(7, 1), KeyCounter.of(backend));
 
-            assertThat(old.appliedIndex()).isEqualTo(-1);
+            assertThat(old.stateHash().appliedIndex()).isEqualTo(-1);
             assertThat(old.leaseKeys(1)).isEmpty();
             old.close();
             old.close();

@@ -96,11 +96,6 @@ final class ScriptedStore implements ReadViewSource {
             List<RevisionEvents> all, long revision, long compactRevision, AtomicInteger visited)
             implements ReadView {
         @Override
-        public long appliedIndex() {
-            return revision;
-        }
-
-        @Override
         public History history(
                 Predicate<Bytes> keys, long from, long to, int maxRevisions, boolean withPrevious) {
             if (from < compactRevision) {

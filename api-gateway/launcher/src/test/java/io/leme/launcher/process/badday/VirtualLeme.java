@@ -44,7 +44,9 @@ final class VirtualLeme implements StoryCluster {
     VirtualLeme(Path folder, Closer closer) throws IOException {
         var served = new CompletableFuture<ServedApi>();
         var release = new ReleaseSettings(Features.of(RELEASE), RuntimeConfig.STANDARD);
-        closer.add(TestGateway.start(folder, DefaultSettings.api(false, release), clock, served::complete));
+        closer.add(
+                TestGateway.start(
+                        folder, DefaultSettings.api(false, release), clock, served::complete));
         this.api = served.join();
         var informers = closer.add(new Informers(api.open(ADMIN, ""), api.memory()::addResident));
         var gateway =

@@ -5,10 +5,8 @@ import io.leme.store.base.DamagedDataException.Part;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.ratis.config.RatisSettings;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -185,19 +183,12 @@ public final class LogInspection {
             throw new UnusableLogException(
                     Part.LOG, damage + ", though entry " + onDisk + " was on disk");
         }
-        cut(segment.file(), scan.intactBytes());
+        DurableFiles.truncate(segment.file(), scan.intactBytes());
         LOG.warn(
                 "truncated a torn write in the log: {} now ends with entry {}, at byte {}",
                 segment.file(),
                 scan.lastIndex(),
                 scan.intactBytes());
         return scan.lastIndex();
-    }
-
-    private static void cut(Path file, long bytes) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(bytes);
-            channel.force(true);
-        }
     }
 }

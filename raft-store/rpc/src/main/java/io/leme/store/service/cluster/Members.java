@@ -267,7 +267,7 @@ public final class Members {
 
     /// Checks URLs before the number of learners, as etcd does.
     private void requireNoConflict(long id, List<String> urls, boolean asLearner) {
-        requireUnused(urls, id);
+        MemberRegistry.requireUnused(list(), id, urls);
         long learners = registered().stream().filter(MemberRecord::learner).count();
         if (asLearner && learners >= settings.maxLearners) {
             throw new StoreErrorException(StoreError.TOO_MANY_LEARNERS);
@@ -345,7 +345,7 @@ public final class Members {
         Proposer bound = proposers.get();
         return readIndex
                 .await()
-                .thenRun(() -> requireUnused(urls, require(id).id()))
+                .thenRun(() -> MemberRegistry.requireUnused(list(), require(id).id(), urls))
                 .thenCompose(_ -> store(bound, id))
                 .thenCompose(_ -> bound.propose(new MemberChange.Update(id, urls)));
     }
@@ -402,14 +402,6 @@ public final class Members {
         return new CompletableFuture<Integer>()
                 .completeOnTimeout(checksLeft - 1, VOTE_CHECK_MILLIS, TimeUnit.MILLISECONDS)
                 .thenCompose(left -> await(condition, left));
-    }
-
-    private void requireUnused(List<String> urls, long owner) {
-        if (list().stream()
-                .filter(member -> member.id() != owner)
-                .anyMatch(member -> member.peerUrls().stream().anyMatch(urls::contains))) {
-            throw new StoreErrorException(StoreError.PEER_URL_EXISTS);
-        }
     }
 
     /// Whether a member answers on its peer port.

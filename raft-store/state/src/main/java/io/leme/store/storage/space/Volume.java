@@ -1,5 +1,6 @@
 package io.leme.store.storage.space;
 
+import io.leme.common.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -155,12 +156,8 @@ public final class Volume {
 
         /// Syncs the change, because a journal releases the blocks only when it commits.
         void shrinkTo(long bytes) throws IOException {
-            if (!Files.exists(file)) {
-                return;
-            }
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.truncate(bytes);
-                channel.force(true);
+            if (Files.exists(file)) {
+                DurableFiles.truncate(file, bytes);
             }
         }
     }
