@@ -56,15 +56,6 @@ public record ApiSettings(
             issuers = List.copyOf(issuers);
             audiences = List.copyOf(audiences);
         }
-
-        /// With the defaults of kube-apiserver for the rest.
-        public TokenNames(
-                List<String> issuers,
-                List<String> audiences,
-                Optional<String> keysUri,
-                Optional<Duration> maxLifetime) {
-            this(issuers, audiences, keysUri, maxLifetime, true, true);
-        }
     }
 
     /// How the gateway finds the services of webhooks and aggregated API servers.

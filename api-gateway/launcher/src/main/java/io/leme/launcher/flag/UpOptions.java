@@ -110,9 +110,8 @@ final class UpOptions {
         }
         ApiSettings given = ApiOptions.settings(line);
         ApiSettings.ServiceRouting routing = given.routing();
-        // Anonymous callers and bootstrap tokens count as in a cluster of kubeadm. Those of a
-        // backup
-        // let nobody in, because its roles and tokens were not made for this server.
+        // Anonymous callers and bootstrap tokens work as in a cluster of kubeadm, except in a
+        // backup, because its roles and tokens were not made for this server.
         AnonymousAccess anonymous =
                 backup ? AnonymousAccess.HEALTH_AND_VERSION : AnonymousAccess.BY_ROLES_OR_FILE;
         AuthorizationSettings authorization =

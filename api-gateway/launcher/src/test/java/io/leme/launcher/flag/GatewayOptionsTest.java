@@ -175,7 +175,9 @@ class GatewayOptionsTest {
                                 List.of("https://new", "https://old"),
                                 List.of("api", "kube"),
                                 Optional.of("https://keys/jwks"),
-                                Optional.empty()));
+                                Optional.empty(),
+                                true,
+                                true));
         assertThatThrownBy(() -> gateway(STORE, "--service-account-signing-key-file=" + one))
                 .hasMessageContaining("needs --service-account-key-file with it");
     }

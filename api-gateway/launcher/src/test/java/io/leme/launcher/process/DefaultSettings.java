@@ -34,7 +34,7 @@ public final class DefaultSettings {
                 AdmissionSettings.STANDARD,
                 release,
                 new ApiSettings.TokenNames(
-                        List.of(), List.of(), Optional.empty(), Optional.empty()),
+                        List.of(), List.of(), Optional.empty(), Optional.empty(), true, true),
                 joinable,
                 new IdentityProviders(Optional.empty(), Optional.empty(), Optional.empty()),
                 ApiSettings.ServiceRouting.CLUSTER_IP,
