@@ -16,11 +16,14 @@ import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Pace;
+import io.leme.testbed.load.Phases;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Target;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
+import io.leme.testbed.report.Sample;
+import io.leme.testbed.report.TextTable;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.HashKVResponse;
@@ -58,18 +61,22 @@ record FollowCommand(CommandLine line) implements BenchCommand {
         if (!etcd.title().matches("etcd 3\\.[5-7]\\..*")) {
             line.problem("--etcd", "is not an etcd of version 3.5 to 3.7");
         }
-        return print(measure(etcd, ServerProgram.leme(javaOptions())));
+        return print(measure(etcd, ServerProgram.leme(javaOptions()), System.err::println));
     }
 
-    Results measure(ServerProgram source, ServerProgram standby) throws InterruptedException {
-        var results = new ResultCollector(System.err::println);
+    Results measure(ServerProgram source, ServerProgram standby, Consumer<String> progress)
+            throws InterruptedException {
+        var results = new ResultCollector(progress);
         try (var closer = new Closer()) {
             results.attempt("measuring", () -> new Steps(source, results, closer).run(standby));
         }
         return results.results(source.title() + "; " + machine());
     }
 
+    /// Reads all flags before it starts a server.
     private final class Steps {
+        private final Duration roundTrip = line.period("--round-trip");
+        private final Phases phases = phases();
         private final int members = line.number("--members", 1, 5);
         private final int valueBytes = line.number("--value-bytes", 1, MAX_VALUE_BYTES);
         private final int filledMebibytes = line.number("--fill-mib", 0, 65_536);
@@ -92,7 +99,7 @@ record FollowCommand(CommandLine line) implements BenchCommand {
 
         void run(ServerProgram standbyProgram) throws IOException, InterruptedException {
             var links = closer.add(new StoreLinks(tested.cluster().target().endpoints()));
-            links.setDelay(line.period("--round-trip").dividedBy(2));
+            links.setDelay(roundTrip.dividedBy(2));
             if (filledMebibytes > 0) {
                 int count = filledMebibytes * ((1 << 20) / FILL_VALUE_BYTES);
                 fill(KeyGenerator.ofObjects("/filled/", count, FILL_VALUE_BYTES));
@@ -122,12 +129,14 @@ record FollowCommand(CommandLine line) implements BenchCommand {
         }
 
         private Trial trial() {
-            return new Trial(tested, pace, phases(), List.of());
+            return new Trial(tested, pace, phases, List.of());
         }
 
+        /// Reports the figures at once, so that a run that is stopped does not lose them.
         private void add(String step, Trial trial) {
-            results.add(trial.sample(step, 1, Optional.empty()));
-            results.report("  " + step + ": done");
+            Sample sample = trial.sample(step, 1, Optional.empty());
+            results.add(sample);
+            results.report(TextTable.byFigure(new Results("", List.of(sample), List.of())));
         }
 
         private void fill(KeyGenerator all) throws InterruptedException {
@@ -145,7 +154,7 @@ record FollowCommand(CommandLine line) implements BenchCommand {
             var lags = new Lags();
             var puts = new AtomicLong();
             try (var watcher = watch(watched, keys, at -> lags.arrived(at, System.nanoTime()))) {
-                long warmAt = System.nanoTime() + phases().warmUp().toNanos();
+                long warmAt = System.nanoTime() + phases.warmUp().toNanos();
                 Trial trial =
                         measurePuts(answer -> {
                             puts.incrementAndGet();

@@ -33,11 +33,15 @@ public final class BenchLines {
 
     /// What a command prints, which must succeed.
     public static String output(Callable<Integer> command) throws Exception {
+        return output(0, command);
+    }
+
+    public static String output(int status, Callable<Integer> command) throws Exception {
         PrintStream standard = System.out;
         var text = new ByteArrayOutputStream();
         System.setOut(new PrintStream(text, true, UTF_8));
         try {
-            assertThat(command.call()).as("exit status after %s", text).isZero();
+            assertThat(command.call()).as("exit status after %s", text).isEqualTo(status);
         } finally {
             System.setOut(standard);
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.bench.command.BenchCommands;
 import io.leme.bench.compare.Scenario;
 import io.leme.common.cli.CommandLine;
+import io.leme.testbed.report.TextTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,5 +44,22 @@ class ManualCommandTest {
                 .allSatisfy(words ->
                         assertThat(words)
                                 .contains("--kubeconfig=file", "--start-with=exec ./kube.sh"));
+    }
+
+    @Test
+    void aCommandThatFailsIsReportedAndTheNextOneRuns() throws Exception {
+        var words = List.of("manual", "--etcd=false", "--tables=standby");
+        var manual = new ManualCommand(CommandLine.parse(BenchCommands.BENCH, words).check());
+        try {
+            assertThat(BenchLines.output(1, manual::run))
+                    .containsSubsequence(
+                            "## standby",
+                            "leme bench follow --etcd false",
+                            "! not measured: --etcd",
+                            "leme bench follow --etcd false",
+                            "! not measured: --etcd");
+        } finally {
+            System.clearProperty(TextTable.MARKDOWN_PROPERTY);
+        }
     }
 }

@@ -378,8 +378,8 @@ public final class BenchCommands {
 
     private static final String MANUAL =
             """
-            Runs the benchmarks behind the tables of measurements.md, in about 90 minutes,
-            and prints Markdown. Exits with 1 if one has failed, after running the others.
+            Runs the benchmarks behind the tables of measurements.md, and prints Markdown.
+            Exits with 1 if one has failed, after running the others.
             $ leme bench manual --etcd ./etcd --tables latency,neighbours > tables.md
             * --tables LIST  Any of latency, saturation, keys, failover, neighbours, stages,
                 serial-threads, standby, gateway, control-plane, history (default: all).

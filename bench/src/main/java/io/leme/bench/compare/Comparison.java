@@ -6,6 +6,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.ServerProgram.Kind;
+import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.ResultCollector;
@@ -97,7 +98,8 @@ record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollecto
         return groups;
     }
 
-    /// Also warms up the clusters that several scenarios share.
+    /// Also warms up the clusters that several scenarios share. One whose warm-up fails is stopped
+    /// at once, because it would take processor time from the others.
     private ClusterUnderTest start(ServerProgram program, Scenario scenario, Closer closer)
             throws IOException, InterruptedException {
         ScenarioKind kind = scenario.kind();
@@ -108,14 +110,16 @@ record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollecto
         Network network = kind.isProduction() ? Network.PROXIED : tls ? Network.TLS : Network.PLAIN;
         boolean large = kind == ScenarioKind.LARGE || kind.isProduction();
         ServerProgram started = large ? program.with(ClusterUnderTest.LARGE_QUOTA) : program;
-        var tested =
-                closer.add(
-                        ClusterUnderTest.start(
-                                started, scenario.members(), network, tempDirectory()));
-        if (kind.isProduction()) {
-            ProductionWorkloads.warmUp(tested, warmUpOf(program));
-        }
-        return tested;
+        return Startup.run(untilWarm -> {
+            var tested =
+                    untilWarm.add(
+                            ClusterUnderTest.start(
+                                    started, scenario.members(), network, tempDirectory()));
+            if (kind.isProduction()) {
+                ProductionWorkloads.warmUp(tested, warmUpOf(program));
+            }
+            return closer.add(tested);
+        });
     }
 
     private void runOneByOne(Scenario scenario, List<ServerProgram> supported)

@@ -67,7 +67,7 @@ public final class FaultSchedule {
         this.types = List.copyOf(types);
         this.system = system;
         this.round = round;
-        this.random = round.newRandom();
+        this.random = round.plan().newRandom();
         this.active = new ActiveFaults(round);
     }
 

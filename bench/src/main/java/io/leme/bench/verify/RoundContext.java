@@ -47,7 +47,7 @@ public final class RoundContext implements AutoCloseable {
         return plan;
     }
 
-    /// A generator for one user, which follows from the seed.
+    /// A generator for one client, which follows from the seed.
     public SplittableRandom newRandom() {
         return seeds.split();
     }

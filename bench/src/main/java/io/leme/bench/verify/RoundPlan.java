@@ -21,4 +21,9 @@ public record RoundPlan(
     public RoundPlan(long seed, Duration duration, int rate, Duration bound, Path directory) {
         this(seed, duration, rate, bound, directory, new SplittableRandom(seed));
     }
+
+    /// A generator for faults. It is not one of the clients', whose number depends on the rate.
+    public SplittableRandom newRandom() {
+        return random.split();
+    }
 }

@@ -114,6 +114,19 @@ class ComparisonTest {
     }
 
     @Test
+    void aClusterWhoseWarmUpFailsIsStoppedAtOnce() throws InterruptedException {
+        var refusing = ServerProgram.leme(ShortLivedJvm.options()).with("--max-request-bytes=500");
+        Comparison comparison = comparison(List.of(refusing), MEASURE, text -> {});
+
+        comparison.run(
+                Scenario.parseAll(List.of("closed:0:1:1000")),
+                () -> assertThat(directory).isEmptyDirectory());
+
+        assertThat(comparison.results().results("").problems().toString())
+                .contains("creating the keys");
+    }
+
+    @Test
     void resultsAreReportedAfterEachScenario() throws IOException, InterruptedException {
         List<Integer> problems = new ArrayList<>();
 

@@ -10,8 +10,10 @@ import io.leme.testbed.fault.AppliedFault;
 import io.leme.testbed.fault.NamedFault;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +104,21 @@ class FaultScheduleTest {
                 .singleElement()
                 .asString()
                 .startsWith("m1 has exited");
+    }
+
+    @Test
+    void theFaultsOfASeedDoNotDependOnTheNumberOfClients() throws Exception {
+        var draws = new HashSet<Long>();
+        NamedFault.Injector drawing =
+                random -> Optional.of(AppliedFault.of(draws.add(random.nextLong()), () -> {}));
+        for (int clients = 0; clients < 2; clients++) {
+            var round = new RoundContext(new RoundPlan(1, BOUND, 1, BOUND, directory), List::of);
+            Stream.generate(round::newRandom).limit(clients).forEach(_ -> {});
+            new FaultSchedule(List.of(new NamedFault("a", drawing)), system, round)
+                    .run(Duration.ZERO, true);
+        }
+
+        assertThat(draws).hasSize(1);
     }
 
     private RoundReport run(Duration duration, boolean everyKind) throws Exception {

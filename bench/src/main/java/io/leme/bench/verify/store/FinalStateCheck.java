@@ -25,7 +25,22 @@ import java.util.Set;
 record FinalStateCheck(Recording recording, RoundContext round) {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
 
-    private record MemberHash(long revision, long compactRevision, int hash) {}
+    /// @param readRevision at which its keys were read and recorded
+    private record MemberHash(
+            long revision, long compactRevision, int hash, long readRevision, boolean leased) {
+        static MemberHash of(HashKVResponse hash, TxnResponse read) {
+            return new MemberHash(
+                    hash.getHeader().getRevision(),
+                    hash.getCompactRevision(),
+                    hash.getHash(),
+                    read.getHeader().getRevision(),
+                    hasLeases(read));
+        }
+
+        boolean isFinal(long last) {
+            return revision == last && readRevision == last && !leased;
+        }
+    }
 
     void run() throws IOException, InterruptedException {
         for (GrpcEndpoint server : recording.servers()) {
@@ -49,10 +64,13 @@ record FinalStateCheck(Recording recording, RoundContext round) {
         }
     }
 
-    private static Optional<List<KeyValue>> readKeys(RoamingCaller caller) {
-        KvCall read = caller.send(Transactions.of(Transactions.op(KeySpan.ALL.range())));
-        Optional<TxnResponse> response = read.outcome().value();
-        return response.map(all -> all.getResponses(0).getResponseRange().getKvsList());
+    private static Optional<TxnResponse> readKeys(RoamingCaller caller) {
+        return caller.send(Transactions.of(Transactions.op(KeySpan.ALL.range()))).outcome().value();
+    }
+
+    private static boolean hasLeases(TxnResponse read) {
+        List<KeyValue> keys = read.getResponses(0).getResponseRange().getKvsList();
+        return keys.stream().anyMatch(kv -> kv.getLease() != 0);
     }
 
     private static boolean hasNoLeases(GrpcEndpoint server, RoamingCaller caller) {
@@ -60,26 +78,25 @@ record FinalStateCheck(Recording recording, RoundContext round) {
         var leases = server.call(LeaseGrpc.getLeaseLeasesMethod(), request, DEADLINE).value();
         return leases.filter(list -> list.getLeasesCount() == 0)
                 .flatMap(_ -> readKeys(caller))
-                .filter(keys -> keys.stream().allMatch(kv -> kv.getLease() == 0))
+                .filter(read -> !hasLeases(read))
                 .isPresent();
     }
 
     private List<Optional<MemberHash>> hashes() {
-        var request = HashKVRequest.getDefaultInstance();
-        return recording.servers().stream()
-                .map(member -> member.call(MaintenanceGrpc.getHashKVMethod(), request, DEADLINE))
-                .map(outcome -> outcome.value().map(FinalStateCheck::hashOf))
-                .toList();
+        return recording.servers().stream().map(this::hashOf).toList();
     }
 
-    private static MemberHash hashOf(HashKVResponse its) {
-        long revision = its.getHeader().getRevision();
-        return new MemberHash(revision, its.getCompactRevision(), its.getHash());
+    /// Reads the keys again, so that they are compared with the history at its final revision.
+    private Optional<MemberHash> hashOf(GrpcEndpoint member) {
+        var read = readKeys(new RoamingCaller(() -> List.of(member), recording));
+        var request = HashKVRequest.getDefaultInstance();
+        var hash = member.call(MaintenanceGrpc.getHashKVMethod(), request, DEADLINE).value();
+        return read.flatMap(keys -> hash.map(its -> MemberHash.of(its, keys)));
     }
 
     private boolean areEqual(List<Optional<MemberHash>> hashes) {
         long last = recording.recordedRevision();
         return Set.copyOf(hashes).size() == 1
-                && hashes.getFirst().filter(first -> first.revision == last).isPresent();
+                && hashes.getFirst().filter(first -> first.isFinal(last)).isPresent();
     }
 }

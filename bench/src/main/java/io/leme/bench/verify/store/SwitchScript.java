@@ -51,8 +51,7 @@ final class SwitchScript {
         this.traffic = traffic;
         this.counts = counts;
         this.round = recording.round();
-        // Not of the clients' seeds, so that the rate does not change the switches.
-        this.random = round.plan().random().split();
+        this.random = round.plan().newRandom();
         this.active = new ActiveFaults(round);
         this.faults = new SwitchFaults(pair, settings.leme().kinds(), active, random.split());
         boolean kills = random.nextInt(SWITCHES_FOR_ONE_KILL) == 0;

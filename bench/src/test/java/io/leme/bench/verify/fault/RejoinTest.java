@@ -52,7 +52,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -75,8 +74,8 @@ class RejoinTest {
 
     private final Path logs = Path.of("target", "rejoin").toAbsolutePath();
     private final Path data = logs.resolve("data");
-    private final List<Link> down = new ArrayList<>();
-    private final List<Link> up = new ArrayList<>();
+    private final Link down = new Link();
+    private final Link up = new Link();
     private LocalCluster cluster;
     private final long beganNanos = System.nanoTime();
 
@@ -95,10 +94,10 @@ class RejoinTest {
     private void startFilled(LocalCluster prepared) throws IOException, InterruptedException {
         cluster = prepared;
         for (LocalMember other : cluster.others(member(WIPED))) {
-            down.add(cluster.link(other, member(WIPED)));
-            up.add(cluster.link(member(WIPED), other));
+            cluster.setLink(other, member(WIPED), down);
+            cluster.setLink(member(WIPED), other, up);
         }
-        links().forEach(link -> link.setBytesPerSecond(LINK_BYTES_PER_SECOND));
+        List.of(down, up).forEach(link -> link.setBytesPerSecond(LINK_BYTES_PER_SECOND));
         restoreAll(fill());
         report("filled %d MB".formatted(DataDirectory.bytes(directory(0)) / 1_000_000));
         cluster.crashAndRestart();
@@ -143,20 +142,20 @@ class RejoinTest {
         assertThat(Files.readString(log(WIPED))).containsOnlyOnce("continuing from a checkpoint");
         // A small value is in the state up to three times.
         long written = 3 * (writes.operations() + writes.failures()) * WRITTEN_VALUE_BYTES;
-        assertThat(downBytes() - written)
+        assertThat(down.passedBytes() - written)
                 .as("bytes of a copy that resumes")
                 .isLessThan(STATE_BYTES * 11 / 10);
     }
 
     private void cutTwice() throws Exception {
-        await("a third is copied", () -> downBytes() > STATE_BYTES / 3);
+        await("a third is copied", () -> down.passedBytes() > STATE_BYTES / 3);
         long failures = countLines(WIPED, "fetching a checkpoint failed");
-        links().forEach(Link::cut);
+        List.of(down, up).forEach(Link::cut);
         await(
                 "the silence is noticed",
                 () -> countLines(WIPED, "fetching a checkpoint failed") > failures);
-        links().forEach(Link::heal);
-        await("two thirds are copied", () -> downBytes() > STATE_BYTES * 2 / 3);
+        List.of(down, up).forEach(Link::heal);
+        await("two thirds are copied", () -> down.passedBytes() > STATE_BYTES * 2 / 3);
         cluster.members().forEach(member -> member.peerProxy().closeConnections());
     }
 
@@ -211,14 +210,6 @@ class RejoinTest {
 
     private LocalMember member(int number) {
         return cluster.members().get(number);
-    }
-
-    private List<Link> links() {
-        return Stream.concat(down.stream(), up.stream()).toList();
-    }
-
-    private long downBytes() {
-        return down.stream().mapToLong(Link::passedBytes).sum();
     }
 
     private List<String> flags(int member) {
@@ -278,7 +269,7 @@ class RejoinTest {
                 "%4.0f s, %5d MB over the link: %s%n"
                         .formatted(
                                 (System.nanoTime() - beganNanos) / 1e9,
-                                downBytes() / 1_000_000,
+                                down.passedBytes() / 1_000_000,
                                 what);
         System.out.print(line);
         Files.writeString(

@@ -2,11 +2,17 @@ package io.leme.bench.verify.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.verify.CampaignReport;
 import io.leme.bench.verify.FaultCampaign;
+import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.RoundPlan;
+import io.leme.bench.verify.recording.Recording;
 import io.leme.fixtures.Programs;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import java.io.IOException;
@@ -17,6 +23,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +80,31 @@ class StoreRoundTest {
         }
 
         var _ = run(1, kinds);
+    }
+
+    @Test
+    void theFinalKeysAreReadAfterALateWrite() throws Exception {
+        var plan = new RoundPlan(1, BOUND, RATE, BOUND, directory);
+        try (var cluster = LocalCluster.start(leme, 1, directory, Network.PLAIN);
+                var round = new RoundContext(plan, cluster::members)) {
+            var writesLeft = ThreadLocal.withInitial(AtomicInteger::new);
+            Supplier<List<LocalMember>> writing =
+                    () -> {
+                        if (writesLeft.get().getAndDecrement() > 0) {
+                            var _ = cluster.members().getFirst().put("late", ByteString.EMPTY);
+                        }
+                        return cluster.members();
+                    };
+            var recording = Recording.ofStore(round, writing);
+            // The check asks for the members before its reads, and again before the hashes.
+            writesLeft.get().set(2);
+
+            new FinalStateCheck(recording, round).run();
+
+            assertThat(round.hasViolations()).isFalse();
+            assertThat(recording.all(KvCall.class).map(KvCall::revision))
+                    .contains(recording.baseRevision() + 2);
+        }
     }
 
     private CampaignReport run(int members, Set<FaultKind> kinds)

@@ -265,6 +265,11 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         return links.computeIfAbsent(List.of(from, to), _ -> new Link());
     }
 
+    /// Replaces a [#link] before the members start. Several pairs may share one, and its limit.
+    public void setLink(LocalMember from, LocalMember to, Link link) {
+        links.put(List.of(from, to), link);
+    }
+
     /// The firewalls of the connections that the others open to the peer port of a member.
     public List<Link> inbound(LocalMember member) {
         return others(member).stream().map(other -> firewall(other, member)).toList();

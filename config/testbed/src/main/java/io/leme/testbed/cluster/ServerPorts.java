@@ -1,6 +1,7 @@
 package io.leme.testbed.cluster;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,42 +29,46 @@ public final class ServerPorts {
 
     /// A port on which nobody listens. It is given again only after all others of the block.
     public static synchronized int next() {
-        if (reservation == null) {
-            reservation = reserveBlock();
-        }
-        int block = reservation.getLocalPort();
-        for (int attempt = 1; attempt < BLOCK_SIZE; attempt++) {
-            offset = offset % (BLOCK_SIZE - 1) + 1;
-            try (ServerSocket probe = listen(block + offset)) {
-                return probe.getLocalPort();
-            } catch (IOException _) {
-                // In use: try the next.
+        try {
+            if (reservation == null) {
+                int blocks = (END_PORT - FIRST_PORT) / BLOCK_SIZE;
+                reservation = listenOnFirstFree(blocks, i -> listen(FIRST_PORT + i * BLOCK_SIZE));
             }
+            int block = reservation.getLocalPort();
+            try (var probe = listenOnFirstFree(BLOCK_SIZE - 1, _ -> listen(block + nextOffset()))) {
+                return probe.getLocalPort();
+            }
+        } catch (IOException e) {
+            throw new IllegalStateException("no loopback port is available: " + e.getMessage(), e);
         }
-        throw noFreePort(block, block + BLOCK_SIZE);
     }
 
     public static List<Integer> next(int count) {
         return Stream.generate(() -> next()).limit(count).toList();
     }
 
-    private static ServerSocket reserveBlock() {
-        for (int block = FIRST_PORT; block < END_PORT; block += BLOCK_SIZE) {
+    private static int nextOffset() {
+        offset = offset % (BLOCK_SIZE - 1) + 1;
+        return offset;
+    }
+
+    interface PortAttempt {
+        ServerSocket listen(int number) throws IOException;
+    }
+
+    static ServerSocket listenOnFirstFree(int attempts, PortAttempt attempt) throws IOException {
+        for (int number = 0; number < attempts; number++) {
             try {
-                return listen(block);
-            } catch (IOException _) {
-                // Another process has this block.
+                return attempt.listen(number);
+            } catch (BindException _) {
+                // In use: try the next.
             }
         }
-        throw noFreePort(FIRST_PORT, END_PORT);
+        throw new BindException("all %d that were tried are in use".formatted(attempts));
     }
 
     private static ServerSocket listen(int port) throws IOException {
         return new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
-    }
-
-    private static IllegalStateException noFreePort(int from, int end) {
-        return new IllegalStateException("no free port from %d to %d".formatted(from, end - 1));
     }
 
     public static URI url(String scheme, int port) {

@@ -1,5 +1,6 @@
 package io.leme.testbed.fault;
 
+import java.io.EOFException;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +53,9 @@ public enum FileDamage {
             switch (this) {
                 case FLIPPED -> {
                     var one = ByteBuffer.allocate(1);
-                    channel.read(one, offset);
+                    if (channel.read(one, offset) < 1) {
+                        throw new EOFException(file + " has no byte at " + offset);
+                    }
                     channel.write(one.put(0, (byte) (one.get(0) ^ (1 << bit))).rewind(), offset);
                 }
                 case CUT -> channel.truncate(offset);

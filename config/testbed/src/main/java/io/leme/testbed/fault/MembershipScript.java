@@ -11,12 +11,15 @@ import io.leme.wire.rpc.MemberRemoveRequest;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// Replaces a member as an operator's script does: it repeats each step at one member after the
 /// other until it has succeeded, and accepts the error of a step that was already taken.
 ///
 /// @param leaving claimed by the caller
-record MembershipScript(LocalCluster cluster, LocalMember leaving, boolean asLearner) {
+/// @param attempts of all steps together, so that consecutive steps go to different members
+record MembershipScript(
+        LocalCluster cluster, LocalMember leaving, boolean asLearner, AtomicInteger attempts) {
     private static final int RETRY_MILLIS = 100;
 
     /// How long a damaged member that has started may answer clients.
@@ -129,13 +132,13 @@ record MembershipScript(LocalCluster cluster, LocalMember leaving, boolean asLea
     }
 
     private void repeat(Attempt attempt) throws IOException, InterruptedException {
-        for (int attempts = 0; ; attempts++) {
+        while (true) {
             List<LocalMember> members = cluster.members();
             // An earlier fault of its disk may end it at any time, and the quorum may need it.
             if (members.contains(leaving)) {
                 leaving.restartIfAllowed();
             }
-            if (attempt.succeeds(members.get(attempts % members.size()))) {
+            if (attempt.succeeds(members.get(attempts.getAndIncrement() % members.size()))) {
                 return;
             }
             Thread.sleep(RETRY_MILLIS);

@@ -16,6 +16,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -260,7 +261,7 @@ public final class StoreFaults {
         if (replacing || !victim.tryClaim()) {
             return Optional.empty();
         }
-        var script = new MembershipScript(cluster, victim, random.nextBoolean());
+        var script = new MembershipScript(cluster, victim, random.nextBoolean(), new AtomicInteger());
         if (kind == FaultKind.MEMBER_CHANGE) {
             boolean addsFirst = random.nextBoolean() || cluster.settings().size() == 1;
             return replacement(victim, () -> script.replace(addsFirst));

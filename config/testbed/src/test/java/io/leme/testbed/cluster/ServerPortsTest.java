@@ -1,6 +1,7 @@
 package io.leme.testbed.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,5 +38,17 @@ class ServerPortsTest {
 
             assertThat(ports).doesNotContain(server.getLocalPort());
         }
+    }
+
+    @Test
+    void anotherFailureIsNotTakenForAPortInUse() {
+        ServerPorts.PortAttempt failing =
+                _ -> {
+                    throw new IOException("Too many open files");
+                };
+
+        assertThatIOException()
+                .isThrownBy(() -> ServerPorts.listenOnFirstFree(2, failing))
+                .withMessage("Too many open files");
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.testbed.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,6 +23,14 @@ class FileDamageTest {
         assertThat(damage.remains()).isTrue();
         Files.writeString(file, "term=4;");
         assertThat(damage.remains()).isFalse();
+    }
+
+    @Test
+    void aBitPastTheEndIsNotFlipped() throws IOException {
+        Path file = Files.writeString(directory.resolve("vote"), "term=");
+
+        assertThatIOException().isThrownBy(() -> FileDamage.FLIPPED.applyAt(file, 5, 0));
+        assertThat(file).hasSize(5);
     }
 
     @Test

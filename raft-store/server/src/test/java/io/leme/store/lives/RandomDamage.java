@@ -1,6 +1,7 @@
 package io.leme.store.lives;
 
 import io.leme.testbed.fault.FileDamage;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -61,7 +62,7 @@ record RandomDamage(FileDamage kind, String glob, double which, double where) {
             files.forEach(file -> sizes.put(file, file.toFile().length()));
             files.sort(Comparator.comparing(sizes::get, Comparator.reverseOrder()));
             return files.isEmpty() ? "nothing" : applyTo(files.get((int) (which * files.size())));
-        } catch (NoSuchFileException deleted) {
+        } catch (NoSuchFileException | EOFException deletedOrCut) {
             return "nothing";
         }
     }
