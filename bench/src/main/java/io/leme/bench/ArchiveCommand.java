@@ -8,9 +8,9 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.store.archive.bucket.Buckets;
 import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Timeline;
-import io.leme.testbed.cluster.ClusterLeader;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
@@ -21,6 +21,8 @@ import io.leme.testbed.load.Phases;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.Sample;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.StatusRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -66,7 +68,7 @@ record ArchiveCommand(CommandLine line) implements BenchCommand {
             }
             System.err.println("measuring for " + phases.measure().toSeconds() + " s");
             var load = closer.add(LoadDriver.start(puts, pace));
-            Lags lags = sample(closer.add(ClusterLeader.of(tested.cluster().target())), catalog);
+            Lags lags = sample(tested.cluster().awaitLeader(), catalog);
             var trial = new Trial(tested, pace, phases, List.of());
             trial.reportRate(load.stop());
             lags.figures().forEach(trial::put);
@@ -75,10 +77,9 @@ record ArchiveCommand(CommandLine line) implements BenchCommand {
     }
 
     /// Goes on after the measured time, until the last sample is archived.
-    private Lags sample(ClusterLeader cluster, Catalog catalog)
+    private Lags sample(LocalMember leader, Catalog catalog)
             throws IOException, InterruptedException {
         Timeline timeline = catalog.timelines().getFirst();
-        int leader = cluster.awaitLeader();
         var lags = new Lags();
         long end = System.nanoTime() + phases().measure().toNanos();
         boolean complete =
@@ -87,7 +88,7 @@ record ArchiveCommand(CommandLine line) implements BenchCommand {
                         () -> {
                             long now = System.nanoTime();
                             if (now - end < 0) {
-                                lags.sent(cluster.appliedIndex(leader), now);
+                                lags.sent(appliedIndex(leader), now);
                             }
                             catalog.segmentsAfter(
                                     timeline,
@@ -102,5 +103,13 @@ record ArchiveCommand(CommandLine line) implements BenchCommand {
             throw new IOException("the archive has not caught up after a minute");
         }
         return lags;
+    }
+
+    private static long appliedIndex(LocalMember member) throws IOException {
+        var request = StatusRequest.getDefaultInstance();
+        var status = member.call(MaintenanceGrpc.getStatusMethod(), request, TIMEOUT);
+        return status.value()
+                .orElseThrow(() -> new IOException(member + ": " + status))
+                .getRaftAppliedIndex();
     }
 }

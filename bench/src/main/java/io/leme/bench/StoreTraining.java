@@ -1,7 +1,7 @@
 package io.leme.bench;
 
-import io.leme.testbed.cluster.ClusterLeader;
 import io.leme.testbed.http.WatchStreams;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
@@ -10,9 +10,15 @@ import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
+import io.leme.testbed.load.Polling;
+import io.leme.wire.rpc.MaintenanceGrpc;
+import io.leme.wire.rpc.MoveLeaderRequest;
 import io.leme.wire.rpc.SnapshotRequest;
+import io.leme.wire.rpc.StatusRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 /// The load under which the launcher records the AOT cache of the member at the first endpoint.
 /// That member is a follower for half of the requests and the leader for the other half. Their
@@ -41,25 +47,39 @@ record StoreTraining(LoadCommands options) {
     private record Updates(Pace pace, int valueBytes, int count) {}
 
     int run() throws InterruptedException {
-        try (Connections connections = options.connect();
-                ClusterLeader leadership = ClusterLeader.of(options.target())) {
+        try (Connections connections = options.connect()) {
             for (int leader : List.of(0, 1)) {
-                leadership.moveTo(leader);
+                makeLeader(leader);
                 load(connections);
                 heavyJobs(connections);
                 // A write to a key with compacted history takes other branches, which the profile
-                // has to
-                // include.
+                // has to include.
                 connections.compact(connections.revision(TIMEOUT) * 3 / 4, TIMEOUT);
             }
             // The first member may have led from the start, and has then not taken over yet.
-            leadership.moveTo(0);
+            makeLeader(0);
             connections
                     .maintenance(TIMEOUT)
                     .snapshot(SnapshotRequest.getDefaultInstance())
                     .forEachRemaining(_ -> {});
         }
         return 0;
+    }
+
+    /// Asks the members in turn to hand over to the one at an endpoint. Only the leader accepts.
+    private void makeLeader(int number) throws InterruptedException {
+        try (var all = Connections.open(options.target(), options.target().endpoints().size())) {
+            var member = MaintenanceGrpc.newBlockingStub(all.get(number)).withWaitForReady();
+            var own = member.withDeadlineAfter(TIMEOUT).status(StatusRequest.getDefaultInstance());
+            long id = own.getHeader().getMemberId();
+            var move = MoveLeaderRequest.newBuilder().setTargetID(id).build();
+            var method = MaintenanceGrpc.getMoveLeaderMethod();
+            IntPredicate accepts =
+                    i -> CallOutcome.of(all.get(i), method, move, TIMEOUT).isAnswered();
+            if (!Polling.until(TIMEOUT, () -> IntStream.range(0, all.size()).anyMatch(accepts))) {
+                throw new IllegalStateException("no member hands its leadership over");
+            }
+        }
     }
 
     private void load(Connections connections) throws InterruptedException {

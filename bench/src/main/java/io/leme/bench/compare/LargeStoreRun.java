@@ -73,7 +73,7 @@ record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) 
         trial.report(trial.drive(Loads.put(store, keys), ramped, trial.meter));
         trial.compareWith(empty).put(Figure.EMPTY_RATE, empty.perSecond());
         cluster.crashAndRestart();
-        trial.putMillis(Figure.READY, cluster.readyAfter());
+        trial.put(Figure.READY, cluster.startFigures().getOrDefault(Figure.READY, 0.0));
         try (Connections reconnected = Connections.open(cluster.target(), store.size())) {
             overwrite(reconnected);
             compactUnderPuts(reconnected);

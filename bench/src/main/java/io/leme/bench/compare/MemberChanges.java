@@ -1,7 +1,7 @@
 package io.leme.bench.compare;
 
-import io.grpc.StatusRuntimeException;
-import io.leme.testbed.cluster.ClusterLeader;
+import io.leme.testbed.cluster.CallOutcome;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.load.Load;
 import io.leme.testbed.load.LoadDriver;
 import io.leme.testbed.load.Measurement;
@@ -14,6 +14,7 @@ import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.Spread;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /// Writes in an open loop while members are killed or restarted, or the leader is moved. In a
@@ -35,13 +36,12 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
     /// without it.
     void killLeaders(int kills) throws IOException, InterruptedException {
         double[] gapMillis = new double[kills];
-        try (var leadership = ClusterLeader.of(trial.cluster.target());
-                var load = startAfterWarmUp()) {
+        try (var load = startAfterWarmUp()) {
             Thread.sleep(trial.phases.measure());
             for (int kill = 0; kill < kills; kill++) {
-                int leader = leadership.awaitLeader();
+                LocalMember leader = trial.cluster.awaitLeader();
                 long before = System.nanoTime();
-                trial.cluster.kill(leader);
+                leader.kill();
                 progress.accept("  killed leader %d of %d".formatted(kill + 1, kills));
                 long killed = System.nanoTime();
                 if (!Polling.until(
@@ -50,7 +50,6 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
                     throw new IllegalStateException("no request succeeded for a minute; " + cause);
                 }
                 restart(leader);
-                leadership.reconnect();
                 gapMillis[kill] = times.longestGap(before, System.nanoTime()).toNanos() / 1e6;
             }
             Spread gaps = Spread.of(gapMillis);
@@ -64,9 +63,8 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
     /// is each of the other members in turn. The latencies are those of all calls, including failed
     /// ones.
     void moveLeader(int moves) throws InterruptedException {
-        int size = trial.cluster.size();
-        try (var leadership = ClusterLeader.of(trial.cluster.target());
-                var load = startAfterWarmUp()) {
+        List<LocalMember> members = trial.cluster.members();
+        try (var load = startAfterWarmUp()) {
             Thread.sleep(trial.phases.measure());
             var calls = new MeasurementWindow();
             calls.open(Phases.ENDLESS);
@@ -74,13 +72,12 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
             for (int i = 0;
                     i < moves && System.nanoTime() - start < MAX_TRANSFER_TIME.toNanos();
                     i++) {
-                int leader = leadership.awaitLeader();
-                long target = leadership.id((leader + 1 + i % (size - 1)) % size);
+                LocalMember leader = trial.cluster.awaitLeader();
+                int next = members.indexOf(leader) + 1 + i % (members.size() - 1);
                 long called = System.nanoTime();
-                try {
-                    leadership.move(leader, target);
-                } catch (StatusRuntimeException failure) {
-                    calls.failed(failure);
+                if (leader.moveLeaderTo(members.get(next % members.size()))
+                        instanceof CallOutcome.Failed<?>(var code, String error)) {
+                    calls.failed(code.toStatus().withDescription(error).asRuntimeException());
                 }
                 calls.succeeded(called, System.nanoTime());
             }
@@ -113,10 +110,9 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
             Thread.sleep(trial.phases.warmUp());
             trial.meter.start();
             long start = System.nanoTime();
-            for (int member = 0; member < trial.cluster.size(); member++) {
-                trial.cluster.stop(member);
-                progress.accept(
-                        "  stopped member %d of %d".formatted(member + 1, trial.cluster.size()));
+            for (LocalMember member : trial.cluster.members()) {
+                member.process().close();
+                progress.accept("  stopped %s of %d".formatted(member, trial.cluster.size()));
                 restart(member);
             }
             trial.putMillis(Figure.LONGEST_GAP, times.longestGap(start, System.nanoTime()));
@@ -137,8 +133,9 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
         return start();
     }
 
-    private void restart(int member) throws IOException, InterruptedException {
-        trial.cluster.restart(member);
+    private void restart(LocalMember member) throws IOException, InterruptedException {
+        member.start();
+        member.awaitReady();
         trial.connections.reconnect();
         Thread.sleep(trial.phases.measure());
     }

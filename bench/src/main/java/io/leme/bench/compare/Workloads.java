@@ -164,11 +164,11 @@ final class Workloads {
         trial.meter.start();
         Thread.sleep(trial.phases.measure());
         trial.meter.stop();
-        Duration ready = trial.cluster.readyAfter();
+        double millis = trial.cluster.startFigures().getOrDefault(Figure.READY, 0.0);
         Histogram once = new Histogram(3);
-        once.recordValue(ready.toNanos());
-        trial.reportOnly(new Measurement(1, ready.toNanos() / 1e9, once, 0, Optional.empty()))
-                .putMillis(Figure.READY, ready)
+        once.recordValue((long) (millis * 1e6));
+        trial.reportOnly(new Measurement(1, millis / 1e3, once, 0, Optional.empty()))
+                .put(Figure.READY, millis)
                 .put(Figure.IDLE_CPU, trial.cpuPercent());
     }
 
@@ -182,8 +182,7 @@ final class Workloads {
         trial.put(Figure.FIRST_RATE, times.perSecond(start, start + sixth))
                 .put(Figure.THIRD_RATE, times.perSecond(start + 2 * sixth, start + 3 * sixth))
                 .put(Figure.LAST_RATE, times.perSecond(start + 5 * sixth, start + 6 * sixth))
-                .putMillis(Figure.READY, trial.cluster.readyAfter())
-                .put(Figure.READY_CPU, trial.cluster.cpuSecondsUntilReady())
                 .put(Figure.LOAD_CPU, trial.meter.cpuSeconds());
+        trial.cluster.startFigures().forEach(trial::put);
     }
 }

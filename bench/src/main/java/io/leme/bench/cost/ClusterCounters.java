@@ -1,6 +1,7 @@
 package io.leme.bench.cost;
 
 import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ProcFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -72,9 +73,6 @@ record ClusterCounters(
     }
 
     private static double sum(String page, String name) {
-        return page.lines()
-                .filter(line -> line.startsWith(name))
-                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                .sum();
+        return LocalMember.sumOf(name, page).orElse(0);
     }
 }

@@ -3,10 +3,10 @@ package io.leme.bench.cost;
 import io.grpc.Channel;
 import io.leme.bench.compare.ClusterUnderTest;
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.ClusterLeader;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.http.ApiCaller;
@@ -91,7 +91,6 @@ final class CostRun {
                     closer.add(
                             ClusterUnderTest.start(
                                     ServerProgram.leme(options), MEMBERS, Network.TLS, logs));
-            var leadership = closer.add(ClusterLeader.of(tested.cluster().target()));
             var run = new CostRun(tested, logs, puts);
             run.warmUp(warmUp);
             List<Map<String, String>> columns = new ArrayList<>();
@@ -100,7 +99,7 @@ final class CostRun {
                 for (int offset : List.of(0, 1)) {
                     String heading = bytes + " B, " + (offset == 0 ? "leader" : "follower");
                     System.err.println("measuring " + heading);
-                    int leader = leadership.awaitLeader();
+                    int leader = run.cluster.members().indexOf(run.cluster.awaitLeader());
                     var column = new LinkedHashMap<>(Map.of("for each put", heading));
                     run.count(leader, () -> run.put(leader + offset, keys))
                             .forEach((label, value) -> column.put(label, Spread.format(value)));
@@ -188,8 +187,8 @@ final class CostRun {
     /// The sum of the times at which the directories of the segments were last changed.
     private LongSupplier segmentsVersion() throws IOException {
         List<File> folders = new ArrayList<>();
-        for (int member = 0; member < MEMBERS; member++) {
-            try (Stream<Path> groups = Files.list(cluster.dataDirectory(member).resolve("raft"))) {
+        for (LocalMember member : cluster.members()) {
+            try (Stream<Path> groups = Files.list(member.logDirectory())) {
                 groups.forEach(group -> folders.add(group.resolve("current").toFile()));
             }
         }

@@ -81,11 +81,9 @@ final class SerialRun {
     private Map<String, String> patches(int round, List<String> javaOptions)
             throws IOException, InterruptedException {
         Target store = tested.cluster().target();
-        List<String> flags = List.of("--etcd-cafile=" + store.tls().orElseThrow().trustedCa());
-        Path home = tested.cluster().dataDirectory(0).resolveSibling("gateway");
+        Path home = tested.cluster().members().getFirst().file("gateway");
         var gateway =
-                LocalApiServer.gateway(
-                        home, store.endpoints(), ServerPorts.next(), javaOptions, flags);
+                LocalApiServer.gateway(home, store, ServerPorts.next(), javaOptions, List.of());
         ApiEndpoint admin = tested.closer().add(gateway).awaitReady().endpoint();
         try (var client =
                 admin.connect(

@@ -90,7 +90,7 @@ public final class StoreGrowth {
                     var cluster =
                             closer.add(
                                     LocalCluster.start(roomy, 1, data, LocalCluster.Network.PLAIN));
-                    closer.add("member", () -> cluster.kill(0));
+                    closer.add("member", () -> cluster.members().getFirst().kill());
                     return new StoreGrowth(
                             closer.add(Connections.open(cluster.target(), 2)), closer);
                 });

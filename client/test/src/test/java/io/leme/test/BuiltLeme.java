@@ -2,6 +2,7 @@ package io.leme.test;
 
 import io.leme.fixtures.AotCache;
 import io.leme.fixtures.ServerJvm;
+import io.leme.testbed.cluster.LocalApiServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.nio.file.Path;
 public final class BuiltLeme {
     private static final Path HOME = Path.of("target", "leme-home").toAbsolutePath();
 
-    private static final AotCache CACHE = AotCache.sharedWithLauncher();
+    private static final AotCache CACHE = AotCache.sharedWithLauncher(LocalApiServer::train);
 
     private BuiltLeme() {}
 

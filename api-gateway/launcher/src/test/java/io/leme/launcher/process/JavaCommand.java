@@ -2,14 +2,14 @@ package io.leme.launcher.process;
 
 import io.leme.fixtures.AotCache;
 import io.leme.fixtures.ServerJvm;
-import io.leme.fixtures.UpTraining;
+import io.leme.testbed.cluster.LocalApiServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The command that starts a main class as a process, with the class path of this test run.
 public final class JavaCommand {
-    private static final AotCache CACHE = new AotCache(new UpTraining());
+    private static final AotCache CACHE = new AotCache(LocalApiServer::train);
 
     private JavaCommand() {}
 

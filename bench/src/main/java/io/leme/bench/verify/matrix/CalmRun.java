@@ -1,7 +1,6 @@
 package io.leme.bench.verify.matrix;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.testbed.cluster.ClusterLeader;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
@@ -74,10 +73,7 @@ public record CalmRun(
     }
 
     private void moveAway(LocalCluster cluster) throws InterruptedException {
-        LocalMember leader;
-        try (var election = ClusterLeader.of(cluster.target())) {
-            leader = cluster.members().get(election.awaitLeader());
-        }
+        LocalMember leader = cluster.awaitLeader();
         LocalMember far = distant == VictimRole.LEADER ? leader : cluster.others(leader).getFirst();
         for (LocalMember near : cluster.others(far)) {
             cluster.link(far, near).setDelay(roundTrip.dividedBy(2));

@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.fault.AppliedFault;
 import io.leme.testbed.fault.FaultCatalogue;
+import io.leme.testbed.fault.FaultCatalogue.MemberFault;
 import io.leme.testbed.fault.FileDamage;
 import io.leme.testbed.load.Loads;
 import io.leme.testbed.load.Polling;
@@ -32,13 +33,8 @@ record CellFaults(MatrixServers servers) {
     private static final int LARGE_VALUE_BYTES = 64 << 10;
     private static final int COLD_VALUES = 8;
 
-    /// A prepared fault.
-    interface Trigger {
-        AppliedFault begin(LocalMember victim) throws IOException, InterruptedException;
-    }
-
     /// Writes the data that the fault needs.
-    Trigger prepare(MatrixFault fault) throws IOException, InterruptedException {
+    MemberFault prepare(MatrixFault fault) throws IOException, InterruptedException {
         return switch (fault) {
             case KILL -> this::kill;
             case PAUSE -> FaultCatalogue::pause;
@@ -120,7 +116,7 @@ record CellFaults(MatrixServers servers) {
 
     /// The keys of the clients are in memory. So a transaction compares values that are only in
     /// table files, which each member has to read to apply it.
-    private Trigger hangReads() throws IOException, InterruptedException {
+    private MemberFault hangReads() throws IOException, InterruptedException {
         String prefix = "cold/" + servers.uniqueName() + "/";
         for (int i = 0; i < COLD_VALUES; i++) {
             servers.put(anyMember(), prefix + i, randomValue(LARGE_VALUE_BYTES));
@@ -152,7 +148,7 @@ record CellFaults(MatrixServers servers) {
         });
     }
 
-    private Trigger damage(FileDamage kind, FileSort sort)
+    private MemberFault damage(FileDamage kind, FileSort sort)
             throws IOException, InterruptedException {
         ByteString value = randomValue(MARKED_VALUE_BYTES);
         String key = "marked/" + servers.uniqueName();

@@ -3,6 +3,7 @@ package io.leme.bench.verify.matrix;
 import com.google.protobuf.ByteString;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.fault.AppliedFault;
+import io.leme.testbed.fault.FaultCatalogue.MemberFault;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.PutResponse;
 import java.io.IOException;
@@ -34,10 +35,7 @@ final class CellRun {
     private int restarts;
 
     private CellRun(
-            MatrixServers servers,
-            LocalMember victim,
-            CellClients clients,
-            CellFaults.Trigger trigger)
+            MatrixServers servers, LocalMember victim, CellClients clients, MemberFault trigger)
             throws IOException, InterruptedException {
         this.servers = servers;
         this.victim = victim;
@@ -51,7 +49,7 @@ final class CellRun {
     /// @return empty if the clients do not stay with one member, so that no fault has begun
     static Optional<CellResult> run(MatrixServers servers, MatrixFault kind, VictimRole role)
             throws IOException, InterruptedException {
-        CellFaults.Trigger trigger = new CellFaults(servers).prepare(kind);
+        MemberFault trigger = new CellFaults(servers).prepare(kind);
         for (int i = 0; i < PLACEMENT_ATTEMPTS; i++) {
             LocalMember victim = servers.memberOfGateway();
             servers.assign(victim, role);

@@ -3,6 +3,7 @@ package io.leme.bench.verify.store;
 import io.leme.store.follow.PromoteCommand;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.follow.FollowStatus;
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One run of `leme promote`, and how far it has come.
@@ -51,7 +51,7 @@ final class PromoteRun implements AutoCloseable {
     void startProcess(List<String> command) throws IOException {
         var words = new ArrayList<>(command);
         words.add(aborts ? "--abort" : "--yes");
-        words.add(urls().map(URI::toString).collect(Collectors.joining(",", "--endpoints=", "")));
+        words.add(ServerPorts.flag("--endpoints", urls().toList()));
         var process = ServerProcess.start(words, log);
         stop = process::kill;
         CompletableFuture<Process> exit = process.process().onExit();

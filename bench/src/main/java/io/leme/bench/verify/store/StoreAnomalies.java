@@ -3,6 +3,7 @@ package io.leme.bench.verify.store;
 import static io.leme.bench.verify.Guarantee.LINEARIZABILITY;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Status.Code;
 import io.leme.bench.verify.Guarantee;
 import io.leme.bench.verify.recording.Anomaly;
 import io.leme.bench.verify.recording.MemberWatchStream.Delivery;
@@ -59,7 +60,8 @@ final class StoreAnomalies {
             if (call.outcome().isAnswered() && Transactions.only(call.request()).hasRequestPut()) {
                 TxnRequest.Builder lost = call.request().toBuilder();
                 lost.getSuccessBuilder(0).getRequestPutBuilder().setValue(KeyLayout.bytes("lost"));
-                KvCall unknown = call.with(new CallOutcome.Failed<>("timed out"));
+                KvCall unknown =
+                        call.with(new CallOutcome.Failed<>(Code.DEADLINE_EXCEEDED, "timed out"));
                 edits.accept(new Edit(call, unknown, call.with(lost)));
             }
         }

@@ -16,6 +16,7 @@ import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.SavedSnapshot;
 import io.leme.testbed.fault.StoreFaults;
+import io.leme.wire.rpc.AlarmType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -121,7 +122,7 @@ public record StoreRound(
             lastLook = System.nanoTime();
             Stream<KvCall> recent = recording.since(since, KvCall.class);
             if (recent.anyMatch(call -> call.outcome().failedWith("database space exceeded"))) {
-                cluster.unclaimed().forEach(LocalMember::disarmSpaceAlarms);
+                cluster.unclaimed().forEach(member -> member.disarm(AlarmType.NOSPACE));
             }
             return traffic.servedSince(nanos);
         }

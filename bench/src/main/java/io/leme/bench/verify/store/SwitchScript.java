@@ -14,6 +14,7 @@ import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Polling.Condition;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatus.Phase;
+import io.leme.wire.rpc.AlarmType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -157,8 +158,8 @@ final class SwitchScript {
     /// Whether each member of the standby serves reads, and no promotion is under way.
     private boolean hasSettled() {
         if (settings.leme().kinds().contains(FaultKind.FULL_DISK)) {
-            pair.source().members().getFirst().disarmSpaceAlarms();
-            pair.follower().members().getFirst().disarmSpaceAlarms();
+            pair.source().members().getFirst().disarm(AlarmType.NOSPACE);
+            pair.follower().members().getFirst().disarm(AlarmType.NOSPACE);
         }
         // Asked before the reads too, because a fenced cluster that does not follow yet serves
         // them.

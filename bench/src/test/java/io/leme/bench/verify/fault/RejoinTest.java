@@ -2,7 +2,7 @@ package io.leme.bench.verify.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
+import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.SourceTree;
 import io.leme.store.apply.Applier;
 import io.leme.store.apply.ApplyObserver;
@@ -37,10 +37,7 @@ import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.HashKVRequest;
-import io.leme.wire.rpc.HashKVResponse;
-import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.RangeRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -50,7 +47,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +77,7 @@ class RejoinTest {
 
     @BeforeEach
     void startFilledMembers() throws Exception {
-        DataDirectory.delete(logs);
+        DurableFiles.deleteTree(logs);
         var program = ServerProgram.lemeOf(SourceTree.path("leme"), List.of());
         cluster =
                 LocalCluster.found(
@@ -106,18 +102,18 @@ class RejoinTest {
     @AfterEach
     void stop() {
         cluster.close();
-        cluster.members().forEach(member -> DataDirectory.delete(member.dataDirectory()));
-        DataDirectory.delete(data);
+        cluster.members().forEach(member -> DurableFiles.deleteTree(member.dataDirectory()));
+        DurableFiles.deleteTree(data);
     }
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.DAYS)
     void aWipedMemberRejoinsWithOneCopy() throws Exception {
-        cluster.stop(WIPED);
-        DataDirectory.delete(directory(WIPED));
+        member(WIPED).process().close();
+        DurableFiles.deleteTree(directory(WIPED));
         var keys = KeyGenerator.withDifferentValues("hot/", 10_000, WRITTEN_VALUE_BYTES);
         Measurement writes;
-        try (var others = connect(WIPED);
+        try (var others = Connections.open(cluster.target(), WIPED);
                 var load =
                         LoadDriver.start(
                                 others.skippingDisconnected(Loads.put(others, keys)),
@@ -205,7 +201,7 @@ class RejoinTest {
                 MemberDirectory.mark(home, start.settings());
             }
         }
-        DataDirectory.delete(source);
+        DurableFiles.deleteTree(source);
     }
 
     private LocalMember member(int number) {
@@ -220,31 +216,15 @@ class RejoinTest {
 
     /// Each member first reads linearizably, so that it has the revision of the first.
     private List<Integer> hashes() throws Exception {
-        var read = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("x")).build();
-        try (var all = connect(cluster.size())) {
-            long revision = Long.MAX_VALUE;
-            List<Future<HashKVResponse>> answers = new ArrayList<>();
-            for (int member = 0; member < all.size(); member++) {
-                var header =
-                        KVGrpc.newBlockingStub(all.get(member))
-                                .withWaitForReady()
-                                .range(read)
-                                .getHeader();
-                revision = Math.min(revision, header.getRevision());
-                answers.add(
-                        MaintenanceGrpc.newFutureStub(all.get(member))
-                                .hashKV(HashKVRequest.newBuilder().setRevision(revision).build()));
-            }
-            List<Integer> hashes = new ArrayList<>();
-            for (Future<HashKVResponse> answer : answers) {
-                hashes.add(answer.get(PATIENCE.toSeconds(), TimeUnit.SECONDS).getHash());
-            }
-            return hashes;
+        long revision = member(0).read(false).orFail().getHeader().getRevision();
+        var request = HashKVRequest.newBuilder().setRevision(revision).build();
+        for (LocalMember member : cluster.members()) {
+            await(member + " serves", () -> member.read(false).isAnswered());
         }
-    }
-
-    private Connections connect(int count) {
-        return Connections.open(cluster.target(), count);
+        return cluster.members().parallelStream()
+                .map(member -> member.call(MaintenanceGrpc.getHashKVMethod(), request, PATIENCE))
+                .map(outcome -> outcome.orFail().getHash())
+                .toList();
     }
 
     private void awaitLine(int member, String text) throws Exception {

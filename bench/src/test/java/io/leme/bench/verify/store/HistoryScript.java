@@ -1,5 +1,6 @@
 package io.leme.bench.verify.store;
 
+import io.grpc.Status.Code;
 import io.leme.bench.verify.recording.KeySpan;
 import io.leme.bench.verify.recording.MemberWatchStream.Delivery;
 import io.leme.bench.verify.recording.MemberWatchStream.WatchRecord;
@@ -77,7 +78,13 @@ final class HistoryScript {
     }
 
     void fail(TxnRequest request, String error) {
-        observations.add(new KvCall("m1", ++now, ++now, request, new CallOutcome.Failed<>(error)));
+        observations.add(
+                new KvCall(
+                        "m1",
+                        ++now,
+                        ++now,
+                        request,
+                        new CallOutcome.Failed<>(Code.UNKNOWN, error)));
     }
 
     void compact(long revision) {

@@ -19,13 +19,4 @@ public sealed interface ApiServer extends ProcessGroup, AutoCloseable
 
     @Override
     void close();
-
-    /// Measures the [#startFigures] of processes that have just become ready.
-    static Map<Figure, Double> readySince(long startNanos, ProcessGroup processes) {
-        return Map.of(
-                Figure.READY,
-                (System.nanoTime() - startNanos) / 1e6,
-                Figure.READY_CPU,
-                processes.cpuSeconds());
-    }
 }

@@ -1,13 +1,12 @@
 package io.leme.testbed.cluster;
 
+import io.leme.common.file.DurableFiles;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Comparator;
 import java.util.stream.Stream;
 
 /// A temporary directory for the data of servers. Closing it deletes it.
@@ -25,20 +24,6 @@ public record DataDirectory(Path path) implements AutoCloseable {
         return entries == null
                 ? directory.toFile().length()
                 : Stream.of(entries).mapToLong(each -> bytes(each.toPath())).sum();
-    }
-
-    /// Deletes a file or a directory with its content, if it exists.
-    public static void delete(Path root) {
-        if (!Files.exists(root)) {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(root)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete " + root, e);
-        }
     }
 
     /// Copies a directory with its content.
@@ -66,6 +51,6 @@ public record DataDirectory(Path path) implements AutoCloseable {
 
     @Override
     public void close() {
-        delete(path);
+        DurableFiles.deleteTree(path);
     }
 }

@@ -49,8 +49,8 @@ public record ExternalApiServer(
             shell.awaitReady("'" + command + "'", Polling.NORMAL, endpoint::isReady);
             List<Long> ids = new ArrayList<>(List.of(shell.pid()));
             shell.process().descendants().forEach(each -> ids.add(each.pid()));
-            return new ExternalApiServer(
-                    endpoint, ids, ApiServer.readySince(start, () -> ids), Optional.of(closer));
+            ProcessGroup all = () -> ids;
+            return new ExternalApiServer(endpoint, ids, all.readySince(start), Optional.of(closer));
         });
     }
 

@@ -1,6 +1,7 @@
 package io.leme.testbed.cluster;
 
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ public record FaultyGateway(LocalApiServer server, StoreLinks links, URI url)
             throws IOException {
         var links = new StoreLinks(members);
         int port = ServerPorts.next();
-        var server = LocalApiServer.gateway(home, links.urls(), port, javaOptions, flags);
+        var server =
+                LocalApiServer.gateway(home, Target.plain(links.urls()), port, javaOptions, flags);
         return new FaultyGateway(server, links, ServerPorts.url("https", port));
     }
 

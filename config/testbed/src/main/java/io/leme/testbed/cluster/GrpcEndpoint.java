@@ -1,12 +1,9 @@
 package io.leme.testbed.cluster;
 
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
-import io.grpc.stub.ClientCalls;
 import io.leme.testbed.load.Connections;
 import java.time.Duration;
 
@@ -38,24 +35,15 @@ public final class GrpcEndpoint {
         return channel;
     }
 
-    /// Sends one request, and waits for one response, also if the method has streams.
+    /// A lost connection is opened again after a failure, sooner than by gRPC's growing backoff.
     public <Q, R> CallOutcome<R> call(MethodDescriptor<Q, R> method, Q request, Duration deadline) {
-        CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(deadline);
-        try {
-            return new CallOutcome.Answered<>(
-                    ClientCalls.blockingUnaryCall(channel, method, options, request));
-        } catch (StatusRuntimeException failure) {
-            reconnect();
-            return CallOutcome.failure(failure.getStatus());
-        }
-    }
-
-    /// Connects again if the connection is lost, sooner than by gRPC's growing backoff.
-    private void reconnect() {
-        if (System.nanoTime() - reconnectedNanos > RECONNECT_INTERVAL.toNanos()) {
-            reconnectedNanos = System.nanoTime();
+        CallOutcome<R> outcome = CallOutcome.of(channel, method, request, deadline);
+        long now = System.nanoTime();
+        if (!outcome.isAnswered() && now - reconnectedNanos > RECONNECT_INTERVAL.toNanos()) {
+            reconnectedNanos = now;
             connection.reconnect();
         }
+        return outcome;
     }
 
     @Override

@@ -45,13 +45,9 @@ record KeysGateway(LocalApiServer server, Target target) {
                         Optional.of(user.key()));
         int port = ServerPorts.next();
         var target = new Target(List.of(ServerPorts.url("https", port)), Optional.of(tls));
-        List<String> flags =
-                store.tls().map(files -> "--etcd-cafile=" + files.trustedCa()).stream().toList();
         return Startup.run(closer -> {
             var server =
-                    closer.add(
-                            LocalApiServer.gateway(
-                                    home, store.endpoints(), port, javaOptions, flags));
+                    closer.add(LocalApiServer.gateway(home, store, port, javaOptions, List.of()));
             try (ApiCaller administrator = server.awaitReady().endpoint().connect();
                     var connections = Connections.open(target, 1)) {
                 administrator.awaitStatus(

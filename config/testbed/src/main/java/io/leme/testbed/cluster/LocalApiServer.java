@@ -4,17 +4,17 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Target;
 import io.leme.testbed.report.Figure;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +27,6 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
     private static final Pattern TOTAL_BYTES = Pattern.compile("(?m)^Total\\s+\\d+\\s+(\\d+)");
 
     private final List<String> command;
-
     private final Closer closer;
     private List<Long> storeIds = List.of();
 
@@ -37,7 +36,6 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
     private LocalApiServer(List<String> command, Path home, Closer closer) throws IOException {
         super(home);
         this.command = Stream.concat(command.stream(), Stream.of("--data-dir=" + home)).toList();
-
         this.closer = closer;
         start();
         closer.add("API server", () -> process().close());
@@ -64,6 +62,21 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
         return Startup.run(closer -> new LocalApiServer(command, home, closer).awaitReady());
     }
 
+    /// Makes the AOT cache of tests. `--nodes` also loads the classes of the simulated cluster.
+    ///
+    /// @param javaOptions that write the cache when the server ends
+    public static void train(List<String> javaOptions) throws IOException, InterruptedException {
+        List<String> up = ServerProgram.javaCommand("io.leme.launcher.LemeMain", javaOptions);
+        up.add("up");
+        Path log = Files.writeString(Path.of("target", "test-aot.log"), "");
+        try (var server = ServerProcess.start(upCommand(up, "--in-memory", "--nodes=1"), log)) {
+            server.awaitReady(
+                    NAME, Polling.NORMAL, () -> server.logText().contains("Leme is ready"));
+            server.requestStop();
+            server.awaitExit(Duration.ofMinutes(5));
+        }
+    }
+
     /// Like [#up], with `leme gateway` and a store of one member in a second process.
     static LocalApiServer withStore(Path parent, List<String> javaOptions, ServerProgram program)
             throws IOException, InterruptedException {
@@ -71,8 +84,7 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
             Path data = closer.add(DataDirectory.create(parent)).path();
             long start = System.nanoTime();
             var store = closer.add(LocalCluster.start(program, 1, data, Network.PLAIN));
-            var command =
-                    gatewayCommand(store.target().endpoints(), ServerPorts.next(), javaOptions);
+            var command = gatewayCommand(store.target(), ServerPorts.next(), javaOptions);
             var server = new LocalApiServer(command, data.resolve("gateway"), closer);
             server.storeIds = store.processIds();
             server.startNanos = start;
@@ -84,7 +96,7 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
     ///
     /// @param home the data directory; the log is `HOME.log`
     public static LocalApiServer gateway(
-            Path home, List<URI> store, int port, List<String> javaOptions, List<String> flags)
+            Path home, Target store, int port, List<String> javaOptions, List<String> flags)
             throws IOException {
         List<String> command = gatewayCommand(store, port, javaOptions);
         command.addAll(flags);
@@ -99,13 +111,11 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
         return command;
     }
 
-    private static List<String> gatewayCommand(
-            List<URI> store, int port, List<String> javaOptions) {
+    private static List<String> gatewayCommand(Target store, int port, List<String> javaOptions) {
         var command =
                 ServerProgram.lemeCommand("io.leme.launcher.GatewayMain", javaOptions, "gateway");
-        command.add(
-                "--etcd-servers="
-                        + store.stream().map(URI::toString).collect(Collectors.joining(",")));
+        command.add(ServerPorts.flag("--etcd-servers", store.endpoints()));
+        store.tls().ifPresent(files -> command.add("--etcd-cafile=" + files.trustedCa()));
         command.add("--secure-port=" + port);
         return command;
     }
@@ -124,7 +134,7 @@ public final class LocalApiServer extends LocalServer implements ApiServer {
 
     public LocalApiServer awaitReady() throws IOException, InterruptedException {
         process().awaitReady("the server in " + file(""), Polling.FAST, this::isReady);
-        startFigures = ApiServer.readySince(startNanos, this);
+        startFigures = readySince(startNanos);
         return this;
     }
 

@@ -1,8 +1,12 @@
 package io.leme.testbed.cluster;
 
+import io.leme.common.file.DurableFiles;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Target;
+import io.leme.testbed.report.Figure;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -14,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -24,6 +29,8 @@ import java.util.stream.Stream;
 ///
 /// Thread-safe, if only one thread at a time starts and stops a member.
 public final class LocalCluster implements ProcessGroup, AutoCloseable {
+    private static final Duration LONGEST_ELECTION = Duration.ofSeconds(60);
+
     private final LocalClusterSettings settings;
     private final Path directory;
     private final String prefix;
@@ -34,8 +41,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     private final Map<List<LocalMember>, Link> links = new ConcurrentHashMap<>();
     private final Map<List<LocalMember>, Link> firewalls = new ConcurrentHashMap<>();
     private volatile Optional<KeysGateway> gateway = Optional.empty();
-    private volatile Duration readyAfter = Duration.ZERO;
-    private volatile double cpuSecondsUntilReady;
+    private volatile Map<Figure, Double> startFigures = Map.of();
 
     /// How clients and members are connected.
     public enum Network {
@@ -165,8 +171,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
             gateway =
                     Optional.of(KeysGateway.start(home, target(), settings.store().javaOptions()));
         }
-        readyAfter = Duration.ofNanos(System.nanoTime() - start);
-        cpuSecondsUntilReady = cpuSeconds();
+        startFigures = readySince(start);
     }
 
     /// Kills all members, starts them again with their data, and returns when each responds.
@@ -179,7 +184,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     public void restoreInPlace(Path snapshot) throws IOException, InterruptedException {
         members.forEach(LocalMember::kill);
         for (LocalMember member : members) {
-            DataDirectory.delete(member.dataDirectory());
+            DurableFiles.remove(member.dataDirectory());
             configure(member, List.of());
             var command = new ArrayList<>(settings.store().snapshotCommand());
             command.addAll(List.of("restore", snapshot.toString()));
@@ -187,22 +192,6 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
             SystemCommand.run(command.toArray(String[]::new));
         }
         startAll();
-    }
-
-    /// Kills one member with SIGKILL, as a crash would.
-    public void kill(int number) {
-        members.get(number).kill();
-    }
-
-    /// Stops one member with SIGTERM, and kills it if it has not exited after ten seconds.
-    public void stop(int number) {
-        members.get(number).process().close();
-    }
-
-    /// Starts a killed or stopped member with its data, and returns when it responds.
-    public void restart(int number) throws IOException, InterruptedException {
-        members.get(number).start();
-        members.get(number).awaitReady();
     }
 
     /// Prepares a claimed member that will join the present ones. The cluster is not told of it.
@@ -242,14 +231,24 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         return members.stream().filter(member -> !member.isClaimed()).toList();
     }
 
-    /// An unclaimed member that reports that it leads.
+    /// The unclaimed member that reports that it leads; of several, the one with the latest term.
     public Optional<LocalMember> leader() {
-        return unclaimed().stream().filter(LocalMember::leads).findFirst();
+        var byTerm = new TreeMap<Long, LocalMember>();
+        for (LocalMember member : unclaimed()) {
+            member.status()
+                    .filter(own -> own.getLeader() == own.getHeader().getMemberId())
+                    .ifPresent(own -> byTerm.put(own.getRaftTerm(), member));
+        }
+        return byTerm.reversed().values().stream().findFirst();
     }
 
-    /// See [LocalServer#supervise].
-    public Optional<String> supervise() throws IOException {
-        return LocalServer.supervise(members);
+    public LocalMember awaitLeader() throws InterruptedException {
+        for (var limit = new WaitLimit(LONGEST_ELECTION); ; Thread.sleep(Polling.FAST)) {
+            Optional<LocalMember> leader = leader();
+            if (leader.isPresent() || limit.isOver()) {
+                return leader.orElseThrow(() -> new IllegalStateException("no leader for 60 s"));
+            }
+        }
     }
 
     /// Changes the round trip between any two members, also on open connections.
@@ -313,15 +312,9 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         return size == 0;
     }
 
-    /// The time from the start of the first process until every member responded, at the last start
-    /// of all.
-    public Duration readyAfter() {
-        return readyAfter;
-    }
-
-    /// CPU time of all members during [#readyAfter].
-    public double cpuSecondsUntilReady() {
-        return cpuSecondsUntilReady;
+    /// Time and CPU time until every member responded, at the last start of all.
+    public Map<Figure, Double> startFigures() {
+        return startFigures;
     }
 
     public boolean hasGateway() {
@@ -345,10 +338,6 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     /// Size of all members' files, in bytes.
     public long diskBytes() {
         return DataDirectory.bytes(directory);
-    }
-
-    public Path dataDirectory(int number) {
-        return members.get(number).dataDirectory();
     }
 
     @Override

@@ -49,6 +49,7 @@ public final class LocalMember extends LocalServer implements AutoCloseable {
     private static final Duration DEADLINE = Duration.ofSeconds(2);
     private static final Duration READY_DEADLINE = Duration.ofSeconds(1);
     private static final Duration STATUS_DEADLINE = Duration.ofMillis(200);
+    private static final Duration ETCDCTL_DEADLINE = Duration.ofSeconds(5);
     private static final Duration DOWNLOAD_DEADLINE = Duration.ofSeconds(10);
 
     private final LocalClusterSettings settings;
@@ -207,10 +208,6 @@ public final class LocalMember extends LocalServer implements AutoCloseable {
                 KVGrpc.getRangeMethod(), request.setSerializable(serializable).build(), deadline);
     }
 
-    public boolean leads() {
-        return status().filter(own -> own.getLeader() == id).isPresent();
-    }
-
     public Optional<StatusResponse> status() {
         var request = StatusRequest.getDefaultInstance();
         return call(MaintenanceGrpc.getStatusMethod(), request, STATUS_DEADLINE).value();
@@ -222,9 +219,9 @@ public final class LocalMember extends LocalServer implements AutoCloseable {
     }
 
     /// Asks this member, which has to lead, to hand over.
-    public void moveLeaderTo(LocalMember next) {
+    public CallOutcome<?> moveLeaderTo(LocalMember next) {
         var request = MoveLeaderRequest.newBuilder().setTargetID(next.id).build();
-        var _ = call(MaintenanceGrpc.getMoveLeaderMethod(), request);
+        return call(MaintenanceGrpc.getMoveLeaderMethod(), request, ETCDCTL_DEADLINE);
     }
 
     /// Makes the member read its whole history up to a revision, or 0 for the latest.
@@ -240,23 +237,22 @@ public final class LocalMember extends LocalServer implements AutoCloseable {
                     address.clientUrl().resolve("/metrics").toURL().openConnection(Proxy.NO_PROXY);
             page.setReadTimeout((int) DOWNLOAD_DEADLINE.toMillis());
             try (InputStream in = page.getInputStream()) {
-                return new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                        .lines()
-                        .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
-                        .mapToDouble(
-                                line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
-                        .reduce(Double::sum);
+                return sumOf(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
             }
         } catch (IOException unanswered) {
             return OptionalDouble.empty();
         }
     }
 
-    /// Ends the alarms of a full disk, as an operator does after freeing it.
-    public void disarmSpaceAlarms() {
-        disarm(AlarmType.NOSPACE);
+    /// The sum of the series of a metric in a text that has a line for each.
+    public static OptionalDouble sumOf(String name, String page) {
+        return page.lines()
+                .filter(line -> line.startsWith(name + " ") || line.startsWith(name + "{"))
+                .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                .reduce(Double::sum);
     }
 
+    /// Ends alarms, as an operator does after mending their cause.
     public void disarm(AlarmType type) {
         var listed = call(MaintenanceGrpc.getAlarmMethod(), AlarmRequest.getDefaultInstance());
         for (AlarmMember alarm :

@@ -1,6 +1,8 @@
 package io.leme.testbed.cluster;
 
+import io.leme.testbed.report.Figure;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /// Processes whose resource usage is reported together. One that has exited uses nothing, like all
@@ -16,6 +18,12 @@ public interface ProcessGroup {
         return processIds().stream()
                 .mapToDouble(id -> ProcFiles.cpuSeconds(ProcFiles.read(id + "/stat")))
                 .sum();
+    }
+
+    /// The time and the CPU time of the start of processes that have just become ready.
+    default Map<Figure, Double> readySince(long startNanos) {
+        double millis = (System.nanoTime() - startNanos) / 1e6;
+        return Map.of(Figure.READY, millis, Figure.READY_CPU, cpuSeconds());
     }
 
     /// The resident memory of each process.

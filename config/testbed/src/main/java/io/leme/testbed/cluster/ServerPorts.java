@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,10 @@ public final class ServerPorts {
 
     public static URI url(String scheme, int port) {
         return URI.create(scheme + "://127.0.0.1:" + port);
+    }
+
+    public static String flag(String name, List<URI> urls) {
+        return urls.stream().map(URI::toString).collect(Collectors.joining(",", name + "=", ""));
     }
 
     /// Whether a connection to the port of a URL succeeds.

@@ -168,6 +168,10 @@ public record ServerProgram(
             return releaseCommand(
                     Files.exists(released) ? released : Path.of(home, "leme"), javaOptions, words);
         }
+        return javaCommand(mainClass, javaOptions);
+    }
+
+    static List<String> javaCommand(String mainClass, List<String> javaOptions) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("--enable-native-access=ALL-UNNAMED");

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The links over which a standby or a gateway reaches the members of a store.
@@ -31,7 +30,7 @@ public final class StoreLinks implements AutoCloseable {
 
     /// The flag with which a store follows over these links.
     public String flag() {
-        return urls().stream().map(URI::toString).collect(Collectors.joining(",", "--follow=", ""));
+        return ServerPorts.flag("--follow", urls());
     }
 
     /// Delays both directions.

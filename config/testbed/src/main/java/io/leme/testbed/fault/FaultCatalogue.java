@@ -28,6 +28,11 @@ public final class FaultCatalogue {
     /// A member reads the offset of its clock once a second.
     private static final Duration CLOCK_DELAY = Duration.ofMillis(1500);
 
+    /// A fault that lacks only its victim.
+    public interface MemberFault {
+        AppliedFault begin(LocalMember victim) throws IOException, InterruptedException;
+    }
+
     private FaultCatalogue() {}
 
     public static AppliedFault kill(LocalServer victim) {

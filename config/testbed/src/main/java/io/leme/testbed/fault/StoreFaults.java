@@ -4,6 +4,7 @@ import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.fault.FaultCatalogue.MemberFault;
 import io.leme.wire.rpc.DefragmentRequest;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.RangeResponse;
@@ -54,10 +55,6 @@ public final class StoreFaults {
     private volatile boolean replacing;
     private int snapshots;
     private int fullDisks;
-
-    private interface MemberFault {
-        AppliedFault begin(LocalMember victim) throws IOException, InterruptedException;
-    }
 
     /// @param directory for snapshots
     public StoreFaults(LocalCluster cluster, Path directory) {
@@ -261,7 +258,8 @@ public final class StoreFaults {
         if (replacing || !victim.tryClaim()) {
             return Optional.empty();
         }
-        var script = new MembershipScript(cluster, victim, random.nextBoolean(), new AtomicInteger());
+        var script =
+                new MembershipScript(cluster, victim, random.nextBoolean(), new AtomicInteger());
         if (kind == FaultKind.MEMBER_CHANGE) {
             boolean addsFirst = random.nextBoolean() || cluster.settings().size() == 1;
             return replacement(victim, () -> script.replace(addsFirst));

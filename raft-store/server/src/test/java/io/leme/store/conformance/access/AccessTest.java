@@ -7,12 +7,13 @@ import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.leme.fixtures.Eventually;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Transport;
+import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.cluster.TestCertificates;
 import io.leme.testbed.cluster.TestCertificates.Identity;
 import io.leme.wire.auth.Permission;
@@ -136,7 +137,7 @@ class AccessTest {
         byte[] key = Files.readAllBytes(revoked.key());
         certificates.issue("c", "stranger");
         outsider.start();
-        Eventually.eventually("it serves clients", () -> outsider.status().isGiven());
+        Eventually.eventually("it serves clients", () -> outsider.status().isAnswered());
         Files.write(revoked.key(), key);
         Files.write(revoked.certificate(), certificate);
         Eventually.eventually(
@@ -167,11 +168,11 @@ class AccessTest {
         assertDone(
                 callAs(first, root, AuthGrpc.getRoleRevokePermissionMethod(), revoke),
                 "permission is not granted");
-        Answer<PutResponse> old = callAs(first, user, KVGrpc.getPutMethod(), PUT);
+        CallOutcome<PutResponse> old = callAs(first, user, KVGrpc.getPutMethod(), PUT);
         assertThat(old)
                 .isEqualTo(
                         refusal("INVALID_ARGUMENT", "etcdserver: revision of auth store is old"));
-        Answer<PutResponse> renewed =
+        CallOutcome<PutResponse> renewed =
                 callAs(first, login(first, "user"), KVGrpc.getPutMethod(), PUT);
         assertThat(renewed)
                 .isEqualTo(refusal("PERMISSION_DENIED", "etcdserver: permission denied"));
@@ -197,13 +198,13 @@ class AccessTest {
     }
 
     /// @param repeated the refusal of a request whose first answer was lost with a leader
-    private static void assertDone(Answer<?> answer, String repeated) {
-        assertThat(answer).matches(each -> each.isGiven() || each.says(repeated));
+    private static void assertDone(CallOutcome<?> answer, String repeated) {
+        assertThat(answer).matches(each -> each.isAnswered() || each.failedWith(repeated));
     }
 
-    private static <Q, A> Answer<A> callAs(
+    private static <Q, A> CallOutcome<A> callAs(
             Member member, String token, MethodDescriptor<Q, A> method, Q request) {
-        return Answer.settled(() -> member.client().callAs(token, method, request));
+        return WireClient.settled(() -> member.client().callAs(token, method, request));
     }
 
     private static void grant(Member member, String user, String role) {
@@ -224,14 +225,14 @@ class AccessTest {
         return Long.parseLong(end.group(1));
     }
 
-    private static Answer.Refused<PutResponse> refusal(String code, String text) {
-        return new Answer.Refused<>(Status.Code.valueOf(code), text);
+    private static CallOutcome.Failed<PutResponse> refusal(String code, String text) {
+        return new CallOutcome.Failed<>(Status.Code.valueOf(code), text);
     }
 
     /// Whether a member that serves clients has no say in the cluster.
     private static boolean isOutside(Member member) {
-        Eventually.eventually("it serves clients", () -> member.status().isGiven());
-        return !member.client().call(KVGrpc.getPutMethod(), PUT, IN_VAIN).isGiven();
+        Eventually.eventually("it serves clients", () -> member.status().isAnswered());
+        return !member.client().call(KVGrpc.getPutMethod(), PUT, IN_VAIN).isAnswered();
     }
 
     /// The flag for tokens that are signed with a fresh key.

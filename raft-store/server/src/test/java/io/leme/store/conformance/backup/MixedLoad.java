@@ -106,7 +106,7 @@ final class MixedLoad implements AutoCloseable {
 
     private <Q> void send(Random random, MethodDescriptor<Q, ?> method, Q request) {
         Member member = members.get(random.nextInt(members.size()));
-        if (member.isAlive() && member.client().call(method, request, CALL_BOUND).isGiven()) {
+        if (member.isAlive() && member.client().call(method, request, CALL_BOUND).isAnswered()) {
             answered.incrementAndGet();
         }
     }

@@ -10,13 +10,13 @@ import io.leme.store.base.KeyInterval;
 import io.leme.store.cli.snapshot.ArchiveFolder;
 import io.leme.store.cli.snapshot.CommandRun;
 import io.leme.store.command.Range;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.history.HistoryGrpc;
 import io.leme.wire.history.LocateRequest;
 import io.leme.wire.history.LocateResponse;
@@ -119,7 +119,8 @@ final class PointInTimeTest {
                 () ->
                         cluster.awaitLeader().client().call(HistoryGrpc.getLocateMethod(), request)
                                                 instanceof
-                                                Answer.Given<LocateResponse>(LocateResponse found)
+                                                CallOutcome.Answered<LocateResponse>(
+                                                        LocateResponse found)
                                         && found.getNewest().getStamp().getTimeMillis() > millis
                                 ? Optional.of(found)
                                 : Optional.empty());

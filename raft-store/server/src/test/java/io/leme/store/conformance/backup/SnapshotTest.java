@@ -117,7 +117,7 @@ class SnapshotTest {
                         .build();
         Eventually.eventually(
                 "a member is added",
-                () -> first.client().call(ClusterGrpc.getMemberAddMethod(), request).isGiven());
+                () -> first.client().call(ClusterGrpc.getMemberAddMethod(), request).isAnswered());
         try (Member second =
                 new Member(
                         Program.LEME,

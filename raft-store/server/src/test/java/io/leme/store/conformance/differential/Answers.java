@@ -4,7 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
-import io.leme.store.conformance.process.Answer;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.LeaseTimeToLiveResponse;
 import io.leme.wire.rpc.ResponseHeader;
 import java.util.ArrayList;
@@ -26,9 +26,11 @@ final class Answers {
     }
 
     static List<Difference> compare(
-            String request, Answer<? extends Message> etcd, Answer<? extends Message> leme) {
-        if (etcd instanceof Answer.Given<? extends Message>(Message expected)
-                && leme instanceof Answer.Given<? extends Message>(Message actual)) {
+            String request,
+            CallOutcome<? extends Message> etcd,
+            CallOutcome<? extends Message> leme) {
+        if (etcd instanceof CallOutcome.Answered<? extends Message>(Message expected)
+                && leme instanceof CallOutcome.Answered<? extends Message>(Message actual)) {
             return compare(request, ordered(expected), ordered(actual));
         }
         String expected = status(etcd);
@@ -129,10 +131,11 @@ final class Answers {
     }
 
     /// The code and text of a refusal, or `OK`.
-    static String status(Answer<? extends Message> answer) {
+    static String status(CallOutcome<? extends Message> answer) {
         return switch (answer) {
-            case Answer.Given<? extends Message> given -> "OK";
-            case Answer.Refused<? extends Message> refused -> refused.code() + " " + refused.text();
+            case CallOutcome.Answered<? extends Message> given -> "OK";
+            case CallOutcome.Failed<? extends Message> refused ->
+                    refused.code() + " " + refused.error();
         };
     }
 
@@ -142,7 +145,7 @@ final class Answers {
                 switch (value) {
                     case Message message ->
                             TextFormat.printer().emittingSingleLine(true).printToString(message);
-                    case Answer.Given<?>(Object message) -> text(message);
+                    case CallOutcome.Answered<?>(Object message) -> text(message);
                     case ByteString bytes -> TextFormat.escapeBytes(bytes);
                     default -> value.toString();
                 };

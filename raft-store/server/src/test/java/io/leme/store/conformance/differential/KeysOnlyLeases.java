@@ -1,7 +1,7 @@
 package io.leme.store.conformance.differential;
 
 import com.google.protobuf.Message;
-import io.leme.store.conformance.process.Answer;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
@@ -18,12 +18,13 @@ import java.util.List;
 final class KeysOnlyLeases {
     private KeysOnlyLeases() {}
 
-    static Answer<? extends Message> remove(Message request, Answer<? extends Message> answer) {
+    static CallOutcome<? extends Message> remove(
+            Message request, CallOutcome<? extends Message> answer) {
         return switch (answer) {
-            case Answer.Given<?>(RangeResponse range) ->
-                    new Answer.Given<>(remove((RangeRequest) request, range));
-            case Answer.Given<?>(TxnResponse txn) ->
-                    new Answer.Given<>(remove((TxnRequest) request, txn));
+            case CallOutcome.Answered<?>(RangeResponse range) ->
+                    new CallOutcome.Answered<>(remove((RangeRequest) request, range));
+            case CallOutcome.Answered<?>(TxnResponse txn) ->
+                    new CallOutcome.Answered<>(remove((TxnRequest) request, txn));
             default -> answer;
         };
     }

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.protobuf.Message;
 import io.grpc.MethodDescriptor;
-import io.leme.store.conformance.process.Answer;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.AlarmRequest;
 import io.leme.wire.rpc.AlarmRequest.AlarmAction;
 import io.leme.wire.rpc.AlarmType;
@@ -123,7 +123,7 @@ class MaintenanceTest extends BesideEtcd {
     }
 
     /// The errors are alarms in protobuf's text format, whose spaces vary with the build of etcd.
-    private static List<String> errors(Answer<StatusResponse> status) {
+    private static List<String> errors(CallOutcome<StatusResponse> status) {
         return status.orFail().getErrorsList().stream()
                 .map(error -> error.strip().replaceAll(" +", " "))
                 .toList();

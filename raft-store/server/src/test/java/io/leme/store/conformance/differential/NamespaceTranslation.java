@@ -4,8 +4,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.leme.store.conformance.differential.step.Step;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.Compare;
@@ -115,8 +115,9 @@ final class NamespaceTranslation implements Translation {
     }
 
     @Override
-    public <A extends Message> void learn(Message request, Answer<A> etcd, Answer<A> leme) {
-        if (!etcd.isGiven() || !leme.isGiven()) {
+    public <A extends Message> void learn(
+            Message request, CallOutcome<A> etcd, CallOutcome<A> leme) {
+        if (!etcd.isAnswered() || !leme.isAnswered()) {
             return;
         }
         if (Answers.revision(etcd.orFail()) > revisions.newest()) {

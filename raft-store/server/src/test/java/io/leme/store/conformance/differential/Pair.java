@@ -13,11 +13,11 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.leme.fixtures.Programs;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.AuthenticateResponse;
@@ -93,9 +93,9 @@ final class Pair implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked") // a builder builds what it is a builder of
-    private static <A extends Message> Answer<A> without(String field, Answer<A> answer) {
-        return answer instanceof Answer.Given<A>(A message)
-                ? new Answer.Given<>(
+    private static <A extends Message> CallOutcome<A> without(String field, CallOutcome<A> answer) {
+        return answer instanceof CallOutcome.Answered<A>(A message)
+                ? new CallOutcome.Answered<>(
                         (A)
                                 message.toBuilder()
                                         .clearField(
@@ -112,7 +112,7 @@ final class Pair implements AutoCloseable {
     }
 
     @SuppressWarnings("unchecked") // a builder builds what it is a builder of
-    private static <Q extends Message, A extends Message> Answer<A> merged(
+    private static <Q extends Message, A extends Message> CallOutcome<A> merged(
             Member member, MethodDescriptor<Q, A> method, Q request) {
         ManagedChannel channel =
                 Grpc.newChannelBuilder(member.endpoint(), InsecureChannelCredentials.create())
@@ -123,10 +123,11 @@ final class Pair implements AutoCloseable {
                             channel, method, CallOptions.DEFAULT, request);
             Message.Builder all = responses.next().toBuilder();
             responses.forEachRemaining(all::mergeFrom);
-            return new Answer.Given<>((A) all.build());
+            return new CallOutcome.Answered<>((A) all.build());
         } catch (StatusRuntimeException refused) {
             Status status = refused.getStatus();
-            return new Answer.Refused<>(status.getCode(), String.valueOf(status.getDescription()));
+            return new CallOutcome.Failed<>(
+                    status.getCode(), String.valueOf(status.getDescription()));
         } finally {
             channel.shutdownNow();
         }
@@ -147,16 +148,18 @@ final class Pair implements AutoCloseable {
         var request = AuthenticateRequest.newBuilder().setName(user).setPassword(password).build();
         var expected = etcd().client().call(AuthGrpc.getAuthenticateMethod(), request);
         var actual = leme().client().call(AuthGrpc.getAuthenticateMethod(), request);
-        if (expected instanceof Answer.Given<AuthenticateResponse>(AuthenticateResponse one)
-                && actual instanceof Answer.Given<AuthenticateResponse>(AuthenticateResponse two)) {
+        if (expected instanceof CallOutcome.Answered<AuthenticateResponse>(AuthenticateResponse one)
+                && actual
+                        instanceof
+                        CallOutcome.Answered<AuthenticateResponse>(AuthenticateResponse two)) {
             etcdTokens.put(user, one.getToken());
             lemeTokens.put(user, two.getToken());
             assertThat(two.getToken()).matches("[a-zA-Z]{16}\\.\\d+");
             compare(
                     AuthGrpc.getAuthenticateMethod(),
                     request,
-                    new Answer.Given<>(one.toBuilder().clearToken().build()),
-                    new Answer.Given<>(two.toBuilder().clearToken().build()));
+                    new CallOutcome.Answered<>(one.toBuilder().clearToken().build()),
+                    new CallOutcome.Answered<>(two.toBuilder().clearToken().build()));
         } else {
             compare(AuthGrpc.getAuthenticateMethod(), request, expected, actual);
         }
@@ -169,7 +172,10 @@ final class Pair implements AutoCloseable {
     }
 
     private <Q extends Message, A extends Message> void compare(
-            MethodDescriptor<Q, A> method, Q request, Answer<A> expected, Answer<A> actual) {
+            MethodDescriptor<Q, A> method,
+            Q request,
+            CallOutcome<A> expected,
+            CallOutcome<A> actual) {
         for (Difference difference :
                 Answers.compare(method.getFullMethodName(), expected, actual)) {
             differences.add(Answers.text(request) + " -> " + difference);

@@ -4,9 +4,9 @@ import com.google.protobuf.Message;
 import io.leme.store.conformance.differential.step.Known;
 import io.leme.store.conformance.differential.step.Step;
 import io.leme.store.conformance.differential.step.StepGenerator;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.CompactionRequest;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -128,11 +128,13 @@ public final class Run implements AutoCloseable {
             watchers.awaitNoneBehind();
         }
         var concurrently = CompletableFuture.supplyAsync(() -> leme.ask(step), executor);
-        Answer<A> expected = etcd.ask(translation.forEtcd(step));
-        Answer<A> given = concurrently.join();
+        CallOutcome<A> expected = etcd.ask(translation.forEtcd(step));
+        CallOutcome<A> given = concurrently.join();
         translation.learn(step.request(), expected, given);
-        Answer<? extends Message> actual =
-                given.isGiven() ? new Answer.Given<>(translation.response(given.orFail())) : given;
+        CallOutcome<? extends Message> actual =
+                given.isAnswered()
+                        ? new CallOutcome.Answered<>(translation.response(given.orFail()))
+                        : given;
         if (release.isAtLeast("3.7")) {
             actual = KeysOnlyLeases.remove(step.request(), actual);
         }
@@ -145,8 +147,8 @@ public final class Run implements AutoCloseable {
         return differences;
     }
 
-    private void learn(Message request, Answer<? extends Message> answer) {
-        if (!(answer instanceof Answer.Given<? extends Message>(Message message))) {
+    private void learn(Message request, CallOutcome<? extends Message> answer) {
+        if (!(answer instanceof CallOutcome.Answered<? extends Message>(Message message))) {
             return;
         }
         known.sawRevision(Answers.revision(message));

@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.differential.step.Step;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.WireClient;
 import io.leme.store.conformance.process.WireStream;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.LeaseKeepAliveResponse;
@@ -52,14 +52,14 @@ final class Side implements AutoCloseable {
     }
 
     /// The answer is not translated, because it may have a revision that is not paired yet.
-    <Q extends Message, A extends Message> Answer<A> ask(Step.Unary<Q, A> step) {
+    <Q extends Message, A extends Message> CallOutcome<A> ask(Step.Unary<Q, A> step) {
         return client.call(step.method(), translation.request(step.request()));
     }
 
-    Answer<LeaseKeepAliveResponse> keepAlive(long leaseId) {
+    CallOutcome<LeaseKeepAliveResponse> keepAlive(long leaseId) {
         int position = keepAlives.size();
         keepAlives.send(LeaseKeepAliveRequest.newBuilder().setID(leaseId).build());
-        return new Answer.Given<>(
+        return new CallOutcome.Answered<>(
                 translation.response(
                         keepAlives.await(BOUND, position, "an answer to keep-alive", any -> true)));
     }

@@ -2,7 +2,7 @@ package io.leme.store.conformance.differential;
 
 import com.google.protobuf.Message;
 import io.leme.store.conformance.differential.step.Step;
-import io.leme.store.conformance.process.Answer;
+import io.leme.testbed.cluster.CallOutcome;
 
 /// What a run changes in its steps and in Leme's answers, because Leme differs from etcd by design.
 interface Translation {
@@ -25,7 +25,8 @@ interface Translation {
     }
 
     /// Is told both answers to each request before Leme's is translated.
-    default <A extends Message> void learn(Message request, Answer<A> etcd, Answer<A> leme) {}
+    default <A extends Message> void learn(
+            Message request, CallOutcome<A> etcd, CallOutcome<A> leme) {}
 
     /// Leme's response as it is compared.
     default <A extends Message> A response(A response) {

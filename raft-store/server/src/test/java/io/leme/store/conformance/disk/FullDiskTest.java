@@ -19,7 +19,6 @@ import io.leme.fixtures.Programs;
 import io.leme.fixtures.Promised;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.Ticker;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Keys;
@@ -31,6 +30,7 @@ import io.leme.store.storage.Table;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import io.leme.store.storage.rocksdb.RocksLatencyMetrics;
 import io.leme.store.storage.space.FreeSpace;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.cluster.DiskImage;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
@@ -139,7 +139,7 @@ class FullDiskTest {
                                                         KVGrpc.getRangeMethod(),
                                                         RangeRequest.getDefaultInstance()))
                                 .isEqualTo(
-                                        new Answer.Refused<>(
+                                        new CallOutcome.Failed<>(
                                                 Status.Code.UNAVAILABLE,
                                                 "there is no connection available"));
                     });

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
 import io.leme.fixtures.Promised;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Keys;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.ClusterGrpc;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MemberAddRequest;
@@ -123,7 +123,7 @@ class GrowthTest {
                 () -> {
                     var answer =
                             asked.client().call(ClusterGrpc.getMemberAddMethod(), request.build());
-                    return answer.isGiven()
+                    return answer.isAnswered()
                             ? Optional.of(answer.orFail().getMember().getID())
                             : listed(asked)
                                     .filter(each -> each.getPeerURLsList().contains(url))
@@ -135,7 +135,7 @@ class GrowthTest {
     private static boolean promote(Member asked, long id) {
         var request = MemberPromoteRequest.newBuilder().setID(id).build();
         var answer = asked.client().call(ClusterGrpc.getMemberPromoteMethod(), request);
-        return answer.isGiven()
+        return answer.isAnswered()
                 || listed(asked).anyMatch(each -> each.getID() == id && !each.getIsLearner());
     }
 
@@ -145,7 +145,7 @@ class GrowthTest {
                 "a member is removed",
                 () -> {
                     var answer = asked.client().call(ClusterGrpc.getMemberRemoveMethod(), request);
-                    return answer.isGiven() || answer.says("member not found");
+                    return answer.isAnswered() || answer.failedWith("member not found");
                 });
     }
 
@@ -177,7 +177,9 @@ class GrowthTest {
                             .build();
             Eventually.eventually(
                     "a put is acknowledged",
-                    () -> asked.client().call(KVGrpc.getPutMethod(), put) instanceof Answer.Given);
+                    () ->
+                            asked.client().call(KVGrpc.getPutMethod(), put)
+                                    instanceof CallOutcome.Answered);
             written.incrementAndGet();
         }
     }

@@ -96,13 +96,13 @@ class LearnerTest {
 
     private static boolean promote(Member asked, long id) {
         var request = MemberPromoteRequest.newBuilder().setID(id).build();
-        return asked.client().call(ClusterGrpc.getMemberPromoteMethod(), request).isGiven();
+        return asked.client().call(ClusterGrpc.getMemberPromoteMethod(), request).isAnswered();
     }
 
     private static boolean move(Member asked, Member learner, long id) {
         var request = MoveLeaderRequest.newBuilder().setTargetID(id).build();
         var answer = asked.client().call(MaintenanceGrpc.getMoveLeaderMethod(), request);
-        if (!answer.says("etcdserver: not leader")) {
+        if (!answer.failedWith("etcdserver: not leader")) {
             answer.orFail();
         }
         return learner.leads();

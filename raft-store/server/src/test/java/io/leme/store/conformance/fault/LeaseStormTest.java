@@ -79,7 +79,7 @@ class LeaseStormTest {
     private static void grant(Member member, long lease) {
         var request = LeaseGrantRequest.newBuilder().setID(lease).setTTL(TTL_SECONDS).build();
         var answer = member.client().settle(LeaseGrpc.getLeaseGrantMethod(), request);
-        if (!answer.says("lease already exists")) {
+        if (!answer.failedWith("lease already exists")) {
             answer.orFail();
         }
     }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.Status;
 import io.leme.fixtures.Eventually;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.Member;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.HashKVRequest;
 import io.leme.wire.rpc.HashKVResponse;
 import io.leme.wire.rpc.MaintenanceGrpc;
@@ -34,7 +34,7 @@ final class Members {
         long target = next.status().orFail().getHeader().getMemberId();
         var request = MoveLeaderRequest.newBuilder().setTargetID(target).build();
         var answer = leader.client().call(MaintenanceGrpc.getMoveLeaderMethod(), request);
-        if (answer.says("etcdserver: not leader")) {
+        if (answer.failedWith("etcdserver: not leader")) {
             return Optional.empty();
         }
         answer.orFail();
@@ -67,7 +67,7 @@ final class Members {
                 () -> member.settings().name() + " has revision " + revision,
                 () -> {
                     var answer = member.client().call(MaintenanceGrpc.getHashKVMethod(), request);
-                    if (answer instanceof Answer.Refused<HashKVResponse>(var code, _)
+                    if (answer instanceof CallOutcome.Failed<HashKVResponse>(var code, _)
                             && code == Status.Code.OUT_OF_RANGE) {
                         return Optional.empty();
                     }

@@ -58,7 +58,7 @@ class PauseTest {
         long term = term(leader);
         pause(cluster.members(), PAUSE);
         for (Member member : cluster.members()) {
-            assertThat(Puts.put(member, "after", "all", ONE_PUT).isGiven()).isTrue();
+            assertThat(Puts.put(member, "after", "all", ONE_PUT).isAnswered()).isTrue();
         }
         assertThat(term(leader)).isEqualTo(term);
     }
@@ -70,7 +70,7 @@ class PauseTest {
         long term = term(leader);
         Member follower = cluster.others(leader).getFirst();
         pause(List.of(follower), PAUSE);
-        assertThat(Puts.put(follower, "after", "one", ONE_PUT).isGiven()).isTrue();
+        assertThat(Puts.put(follower, "after", "one", ONE_PUT).isAnswered()).isTrue();
         assertThat(term(leader)).isEqualTo(term);
     }
 

@@ -3,8 +3,9 @@ package io.leme.store.conformance.fault;
 import static io.leme.store.StoreCalls.putRequest;
 
 import com.google.protobuf.ByteString;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Member;
+import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RangeRequest;
@@ -15,13 +16,14 @@ import java.time.Duration;
 final class Puts {
     private Puts() {}
 
-    static Answer<PutResponse> put(Member member, String key, String value, Duration deadline) {
+    static CallOutcome<PutResponse> put(
+            Member member, String key, String value, Duration deadline) {
         return member.client().call(KVGrpc.getPutMethod(), putRequest(key, value), deadline);
     }
 
     /// Puts, and again if the leader changes meanwhile.
     static void put(Member member, String key, String value) {
-        Answer.settled(() -> put(member, key, value, Duration.ofMinutes(1))).orFail();
+        WireClient.settled(() -> put(member, key, value, Duration.ofMinutes(1))).orFail();
     }
 
     static RangeResponse get(Member member, String key) {

@@ -7,12 +7,12 @@ import static io.leme.store.conformance.process.Space.isFull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.fixtures.Eventually;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Space;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.PutResponse;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +36,7 @@ class QuotaTest {
             assertThat(isFull(putLarge(member))).as("until somebody ends the alarm").isTrue();
             disarm(member);
 
-            assertThat(putLarge(member).isGiven()).isTrue();
+            assertThat(putLarge(member).isAnswered()).isTrue();
         }
     }
 
@@ -53,7 +53,7 @@ class QuotaTest {
 
             forgetAll(member);
 
-            Eventually.eventually("growth is taken again", () -> putLarge(member).isGiven());
+            Eventually.eventually("growth is taken again", () -> putLarge(member).isAnswered());
             Eventually.eventually(
                     "the alarm has ended", () -> alarms(member).getAlarmsCount() == 0);
         }
@@ -69,7 +69,7 @@ class QuotaTest {
                 });
     }
 
-    private static Answer<PutResponse> putLarge(Member member) {
+    private static CallOutcome<PutResponse> putLarge(Member member) {
         return Space.putLarge(member, "large");
     }
 }

@@ -31,7 +31,7 @@ final class Writers implements AutoCloseable {
 
     private void write(Member member, String key) {
         while (!closed) {
-            if (Puts.put(member, key, "value", BOUND).isGiven()) {
+            if (Puts.put(member, key, "value", BOUND).isAnswered()) {
                 acknowledged.incrementAndGet();
             }
             LockSupport.parkNanos(PAUSE_NANOS);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
-import io.leme.store.conformance.process.Answer;
+import io.leme.store.conformance.process.WireClient;
 import io.leme.store.error.StoreError;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.MemberListResponse;
@@ -68,7 +68,7 @@ class FaultySourceTest extends TwoSites {
             stray.start().put("own", "");
 
             follow(all, FORWARD, "--follow-accept-any-source");
-            Answer.settled(() -> follower.tryPut("b", "", 0)).orFail();
+            WireClient.settled(() -> follower.tryPut("b", "", 0)).orFail();
 
             assertThat(follower.keys()).hasSize(2).isEqualTo(source.keys());
             assertThat(stray.keys()).hasSize(1);
@@ -134,10 +134,10 @@ class FaultySourceTest extends TwoSites {
             follower.launch(cluster, "--follow=" + source.url, FORWARD);
             started.get();
 
-            Answer.settled(() -> other.tryPut("a", "", 0)).orFail();
+            WireClient.settled(() -> other.tryPut("a", "", 0)).orFail();
 
             follower.awaitProblem("through a member without --follow");
-            assertThat(follower.tryPut("b", "", 0).says("still copying")).isTrue();
+            assertThat(follower.tryPut("b", "", 0).failedWith("still copying")).isTrue();
         }
     }
 }

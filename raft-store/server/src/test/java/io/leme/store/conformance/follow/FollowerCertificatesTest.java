@@ -85,7 +85,7 @@ class FollowerCertificatesTest {
                                 List.of(
                                         follower.call(FollowGrpc.getPromoteMethod(), request),
                                         stranger.call(FollowGrpc.getPromoteMethod(), request)))
-                        .allMatch(answer -> answer.says(REFUSED));
+                        .allMatch(answer -> answer.failedWith(REFUSED));
             }
             assertThatThrownBy(() -> follower.promote(1000)).hasMessageContaining(REFUSED);
             assertThat(post("maintenance/alarm", "{\"action\": 2, \"alarm\": 2}"))
@@ -118,7 +118,7 @@ class FollowerCertificatesTest {
                                             CompactionRequest.getDefaultInstance()),
                                     stranger.call(LeaseGrpc.getLeaseKeepAliveMethod(), RENEW),
                                     stranger.call(LockGrpc.getLockMethod(), lock)))
-                    .allMatch(answer -> answer.says(REFUSED));
+                    .allMatch(answer -> answer.failedWith(REFUSED));
             client.settle(KVGrpc.getPutMethod(), PUT).orFail();
             client.settle(LeaseGrpc.getLeaseKeepAliveMethod(), RENEW).orFail();
 
@@ -140,7 +140,7 @@ class FollowerCertificatesTest {
                                     reader.settle(
                                             FollowGrpc.getPromoteMethod(),
                                             PromoteRequest.getDefaultInstance())))
-                    .allMatch(answer -> answer.says("--writer-identity"));
+                    .allMatch(answer -> answer.failedWith("--writer-identity"));
         }
     }
 

@@ -3,7 +3,8 @@ package io.leme.store.conformance.follow;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.store.conformance.process.Answer;
+import io.leme.store.conformance.process.WireClient;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.PromoteRequest;
@@ -70,7 +71,7 @@ class FollowerUsersTest extends TwoSites {
                                     .setRole("root")
                                     .build())
                     .orFail();
-            assertThat(put().says("permission denied")).isTrue();
+            assertThat(put().failedWith("permission denied")).isTrue();
 
             logIn(follower, "root", "old");
             changePassword("app", "new");
@@ -86,9 +87,9 @@ class FollowerUsersTest extends TwoSites {
 
         follow("--follow-user=root:new");
 
-        eventually(() -> authenticate(follower, "root", "new").isGiven());
+        eventually(() -> authenticate(follower, "root", "new").isAnswered());
         logIn(follower, "root", "new");
-        eventually(() -> follower.range(0, true).isGiven());
+        eventually(() -> follower.range(0, true).isAnswered());
     }
 
     @Test
@@ -98,17 +99,17 @@ class FollowerUsersTest extends TwoSites {
                         follower.call(
                                         FollowGrpc.getPromoteMethod(),
                                         PromoteRequest.getDefaultInstance())
-                                .says("are outdated"))
+                                .failedWith("are outdated"))
                 .isTrue();
         var beside = PromoteRequest.newBuilder().setRevisionBump(1000).setAllowTwoWriters(true);
         assertThat(
                         follower.call(FollowGrpc.getPromoteMethod(), beside.build())
-                                .says("are outdated"))
+                                .failedWith("are outdated"))
                 .isTrue();
         source.close();
         follow("--follow-user=root:old");
         logIn(follower, "root", "old");
-        assertThat(follower.range(0, true).says("are outdated")).isTrue();
+        assertThat(follower.range(0, true).failedWith("are outdated")).isTrue();
 
         var request = PromoteRequest.newBuilder().setRevisionBump(1000);
         FollowStatus plan = follower.call(FollowGrpc.getPromoteMethod(), request.build()).orFail();
@@ -137,8 +138,9 @@ class FollowerUsersTest extends TwoSites {
                 .orFail();
 
         assertThat(
-                        Answer.settled(() -> follower.call(FollowGrpc.getPromoteMethod(), request))
-                                .says("permission denied"))
+                        WireClient.settled(
+                                        () -> follower.call(FollowGrpc.getPromoteMethod(), request))
+                                .failedWith("permission denied"))
                 .isTrue();
         assertThat(source.alarms()).isEmpty();
     }
@@ -149,11 +151,11 @@ class FollowerUsersTest extends TwoSites {
         follower.range(0, true).orFail();
         var watch = follower.watch();
         changePassword("root", "new");
-        eventually(() -> follower.range(0, true).says("are outdated") && watch.end() != null);
+        eventually(() -> follower.range(0, true).failedWith("are outdated") && watch.end() != null);
     }
 
-    private Answer<PutResponse> put() {
-        return Answer.settled(() -> follower.tryPut("a", "", 0));
+    private CallOutcome<PutResponse> put() {
+        return WireClient.settled(() -> follower.tryPut("a", "", 0));
     }
 
     private void addUser(String name) {
@@ -177,7 +179,7 @@ class FollowerUsersTest extends TwoSites {
         site.token = authenticate(site, user, password).orFail().getToken();
     }
 
-    private static Answer<AuthenticateResponse> authenticate(
+    private static CallOutcome<AuthenticateResponse> authenticate(
             Site site, String user, String password) {
         site.token = "";
         return site.call(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.grpc.Status;
-import io.leme.store.conformance.process.Answer;
+import io.leme.store.conformance.process.WireClient;
 import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.PromoteRequest;
@@ -51,12 +51,12 @@ class FollowingTest extends TwoSites {
         assertThat(follower.keys()).hasSize(2).isEqualTo(source.keys());
         assertThat(follower.range(compacted, true).orFail().getKvsList())
                 .isEqualTo(source.range(compacted, true).orFail().getKvsList());
-        assertThat(follower.tryPut("a", "4", 0).says("read-only follower")).isTrue();
-        assertThat(follower.renew(lease).says("read-only follower")).isTrue();
+        assertThat(follower.tryPut("a", "4", 0).failedWith("read-only follower")).isTrue();
+        assertThat(follower.renew(lease).failedWith("read-only follower")).isTrue();
 
         source.compact(last);
-        eventually(() -> follower.range(last - 1, true).says("compacted"));
-        assertThat(follower.range(last, true).isGiven()).isTrue();
+        eventually(() -> follower.range(last - 1, true).failedWith("compacted"));
+        assertThat(follower.range(last, true).isAnswered()).isTrue();
     }
 
     @Test
@@ -72,14 +72,14 @@ class FollowingTest extends TwoSites {
 
         follow(retention);
         awaitEqualKeys();
-        assertThat(follower.range(first, true).isGiven()).isTrue();
+        assertThat(follower.range(first, true).isAnswered()).isTrue();
 
         follower.close();
         source.put("b", "1");
         source.compact(source.put("b", "2"));
         follow(retention);
         awaitEqualKeys();
-        assertThat(follower.range(first, true).says("compacted")).isTrue();
+        assertThat(follower.range(first, true).failedWith("compacted")).isTrue();
     }
 
     @Test
@@ -118,7 +118,7 @@ class FollowingTest extends TwoSites {
 
         eventually(() -> follower.status().getDiverged());
         assertThat(follower.range(0, true).orFail().getCount()).isOne();
-        assertThat(follower.range(0, false).says("cannot reach its source")).isTrue();
+        assertThat(follower.range(0, false).failedWith("cannot reach its source")).isTrue();
 
         source.put("new", "1");
         awaitEqualKeys();
@@ -185,7 +185,7 @@ class FollowingTest extends TwoSites {
         source.put("a", "3");
         source.compact(copied);
 
-        eventually(() -> follower.range(copied - 1, true).says("compacted"));
+        eventually(() -> follower.range(copied - 1, true).failedWith("compacted"));
         assertThat(follower.status().getHeader().getRevision()).isEqualTo(copied);
 
         follower.call(
@@ -233,7 +233,7 @@ class FollowingTest extends TwoSites {
         }
         assertThat(follower.directory).doesNotExist();
         follow(FORWARD, "--follow-user=root:secret");
-        assertThat(follower.tryPut("mine", "", 0).says("user name is empty")).isTrue();
+        assertThat(follower.tryPut("mine", "", 0).failedWith("user name is empty")).isTrue();
         logIn(follower, "app", "secret");
         long lease = source.grant(600);
         source.tryPut("theirs", "", lease).orFail();
@@ -256,7 +256,7 @@ class FollowingTest extends TwoSites {
                                 follower.tryPut("theirs", "", 0),
                                 follower.tryPut("mine", "", lease),
                                 follower.range(0, true)))
-                .allMatch(answer -> answer.says("permission denied"));
+                .allMatch(answer -> answer.failedWith("permission denied"));
         follower.put("mine", "1");
 
         source.call(
@@ -266,7 +266,9 @@ class FollowingTest extends TwoSites {
                                 .setRole("app")
                                 .build())
                 .orFail();
-        assertThat(Answer.settled(() -> follower.tryPut("mine", "2", 0)).says("permission denied"))
+        assertThat(
+                        WireClient.settled(() -> follower.tryPut("mine", "2", 0))
+                                .failedWith("permission denied"))
                 .isTrue();
         source.call(
                         AuthGrpc.getUserChangePasswordMethod(),
@@ -275,7 +277,9 @@ class FollowingTest extends TwoSites {
                                 .setPassword("new")
                                 .build())
                 .orFail();
-        assertThat(Answer.settled(() -> follower.tryPut("mine", "2", 0)).says("invalid auth token"))
+        assertThat(
+                        WireClient.settled(() -> follower.tryPut("mine", "2", 0))
+                                .failedWith("invalid auth token"))
                 .isTrue();
         logIn(follower, "app", "new");
     }
@@ -364,7 +368,7 @@ class FollowingTest extends TwoSites {
                             follower.call(
                                             FollowGrpc.getPromoteMethod(),
                                             PromoteRequest.getDefaultInstance())
-                                    .isGiven())
+                                    .isAnswered())
                     .isTrue();
 
             // As from an etcd that has also hashed compacted rows.

@@ -10,12 +10,12 @@ import com.google.protobuf.ByteString;
 import io.grpc.MethodDescriptor;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
-import io.leme.store.conformance.process.Answer;
 import io.leme.store.conformance.process.Transport;
 import io.leme.store.conformance.process.WireClient;
 import io.leme.store.conformance.process.WireStream;
 import io.leme.store.follow.PromoteCommand;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.cluster.MemberAddress;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.wire.follow.FollowGrpc;
@@ -120,13 +120,13 @@ final class Site implements AutoCloseable {
         return this;
     }
 
-    <Q, A> Answer<A> call(MethodDescriptor<Q, A> method, Q request) {
+    <Q, A> CallOutcome<A> call(MethodDescriptor<Q, A> method, Q request) {
         return token.isEmpty()
                 ? client.call(method, request)
                 : client.callAs(token, method, request);
     }
 
-    Answer<PutResponse> tryPut(String key, String value, long lease) {
+    CallOutcome<PutResponse> tryPut(String key, String value, long lease) {
         return call(KVGrpc.getPutMethod(), putRequest(key, value, lease));
     }
 
@@ -134,7 +134,7 @@ final class Site implements AutoCloseable {
         return tryPut(key, value, 0).orFail().getHeader().getRevision();
     }
 
-    Answer<RangeResponse> range(long revision, boolean serializable) {
+    CallOutcome<RangeResponse> range(long revision, boolean serializable) {
         return call(
                 KVGrpc.getRangeMethod(),
                 RangeRequest.newBuilder()
@@ -147,7 +147,7 @@ final class Site implements AutoCloseable {
 
     /// Read linearizably.
     List<KeyValue> keys() {
-        return Answer.settled(() -> range(0, false)).orFail().getKvsList();
+        return WireClient.settled(() -> range(0, false)).orFail().getKvsList();
     }
 
     void compact(long revision) {
@@ -168,7 +168,7 @@ final class Site implements AutoCloseable {
                 .getID();
     }
 
-    Answer<LeaseKeepAliveResponse> renew(long lease) {
+    CallOutcome<LeaseKeepAliveResponse> renew(long lease) {
         return call(
                 LeaseGrpc.getLeaseKeepAliveMethod(),
                 LeaseKeepAliveRequest.newBuilder().setID(lease).build());

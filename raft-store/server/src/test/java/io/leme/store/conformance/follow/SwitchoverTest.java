@@ -54,7 +54,7 @@ class SwitchoverTest extends TwoSites {
         promoted.set(true);
         long last = writes.join() + 1;
         assertThat(follower.put("a", "")).isEqualTo(last);
-        assertThat(source.tryPut("a", "", 0).says("corrupt cluster")).isTrue();
+        assertThat(source.tryPut("a", "", 0).failedWith("corrupt cluster")).isTrue();
         source.close();
         assertThat(follower.renew(lease).orFail().getTTL()).isEqualTo(600);
         assertEventually(() ->
@@ -66,7 +66,7 @@ class SwitchoverTest extends TwoSites {
         assertThat(follower.promote(0)).contains("already promoted");
         assertThatThrownBy(follower::abort).hasMessageContaining("too late");
         assertThat(follower.start().put("a", "")).isEqualTo(last + 1);
-        assertThat(source.start().tryPut("a", "", 0).says("corrupt cluster")).isTrue();
+        assertThat(source.start().tryPut("a", "", 0).failedWith("corrupt cluster")).isTrue();
     }
 
     @Test
@@ -130,7 +130,7 @@ class SwitchoverTest extends TwoSites {
             assertThat(source.alarms())
                     .extracting(AlarmMember::getMemberID)
                     .containsExactly(rival.status().getFence());
-            assertThat(follower.tryPut("a", "", 0).says("read-only follower")).isTrue();
+            assertThat(follower.tryPut("a", "", 0).failedWith("read-only follower")).isTrue();
 
             assertThat(rival.promote(0)).doesNotContain("Warning");
             source.close();
@@ -187,7 +187,7 @@ class SwitchoverTest extends TwoSites {
         assertThat(follower.promote(1000)).contains("Promoted at revision 1002");
 
         eventually(() -> watch.received().getLast().getCompactRevision() == 1002);
-        assertThat(follower.range(2, false).says("compacted")).isTrue();
+        assertThat(follower.range(2, false).failedWith("compacted")).isTrue();
         assertThat(follower.put("a", "")).isEqualTo(1003);
         var lease = LeaseTimeToLiveRequest.newBuilder().setID(follower.grant(1)).build();
         eventually(() ->

@@ -65,7 +65,7 @@ class SmallHeapAnswersTest {
                                 delete("a", "b").setPrevKv(true).build());
         var json = post("kv/deleterange", delete("b", "c").setPrevKv(true).build());
 
-        assertThat(answer.says(StoreError.RESULT_TOO_LARGE.text())).isTrue();
+        assertThat(answer.failedWith(StoreError.RESULT_TOO_LARGE.text())).isTrue();
         assertThat(
                         http.send(json, BodyHandlers.ofString())
                                 .body()

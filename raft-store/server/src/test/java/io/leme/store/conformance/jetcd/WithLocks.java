@@ -76,7 +76,7 @@ abstract class WithLocks {
                         .client()
                         .call(LockGrpc.getLockMethod(), impatient, Duration.ofSeconds(1));
 
-        assertThat(answer.isGiven()).isFalse();
+        assertThat(answer.isAnswered()).isFalse();
         Eventually.eventually("one is left", () -> count("given/") == 1);
     }
 

@@ -179,7 +179,7 @@ class BadStartTest {
             var request = putRequest(keys + i, "value of key " + i);
             Eventually.eventually(
                     "a put is acknowledged",
-                    () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());
+                    () -> member.client().call(KVGrpc.getPutMethod(), request).isAnswered());
         }
     }
 }

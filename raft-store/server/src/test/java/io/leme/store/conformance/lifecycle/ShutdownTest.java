@@ -63,6 +63,6 @@ class ShutdownTest {
         var request = putRequest(key, "");
         Eventually.eventually(
                 "a put is acknowledged",
-                () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());
+                () -> member.client().call(KVGrpc.getPutMethod(), request).isAnswered());
     }
 }

@@ -54,6 +54,6 @@ final class AotTraining {
         Eventually.eventually(
                 BOUND,
                 "a put is acknowledged",
-                () -> member.client().call(KVGrpc.getPutMethod(), request).isGiven());
+                () -> member.client().call(KVGrpc.getPutMethod(), request).isAnswered());
     }
 }

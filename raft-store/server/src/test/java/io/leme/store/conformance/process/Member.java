@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.cluster.LocalServer;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.testbed.fault.AppliedFault;
@@ -82,7 +83,7 @@ public final class Member extends LocalServer implements AutoCloseable {
                 () -> {
                     running();
                     var answer = client.call(KVGrpc.getRangeMethod(), request, ONE_TRY);
-                    return Optional.of(answer).filter(Answer::isGiven);
+                    return Optional.of(answer).filter(CallOutcome::isAnswered);
                 });
     }
 
@@ -125,14 +126,14 @@ public final class Member extends LocalServer implements AutoCloseable {
     }
 
     /// What the member says of itself.
-    public Answer<StatusResponse> status() {
+    public CallOutcome<StatusResponse> status() {
         return client.call(
                 MaintenanceGrpc.getStatusMethod(), StatusRequest.getDefaultInstance(), ONE_TRY);
     }
 
     /// Whether the member answers and takes itself for the leader.
     public boolean leads() {
-        return status() instanceof Answer.Given<StatusResponse>(StatusResponse status)
+        return status() instanceof CallOutcome.Answered<StatusResponse>(StatusResponse status)
                 && status.getLeader() != 0
                 && status.getLeader() == status.getHeader().getMemberId();
     }

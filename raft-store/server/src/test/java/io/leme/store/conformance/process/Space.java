@@ -2,6 +2,7 @@ package io.leme.store.conformance.process;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
+import io.leme.testbed.cluster.CallOutcome;
 import io.leme.wire.rpc.AlarmRequest;
 import io.leme.wire.rpc.AlarmRequest.AlarmAction;
 import io.leme.wire.rpc.AlarmResponse;
@@ -23,7 +24,7 @@ public final class Space {
     private Space() {}
 
     /// Puts a megabyte that cannot be compressed.
-    public static Answer<PutResponse> putLarge(Member member, String key) {
+    public static CallOutcome<PutResponse> putLarge(Member member, String key) {
         byte[] value = new byte[1 << 20];
         new Random(7).nextBytes(value);
         var put =
@@ -33,8 +34,8 @@ public final class Space {
         return member.client().call(KVGrpc.getPutMethod(), put.build());
     }
 
-    public static boolean isFull(Answer<?> answer) {
-        return answer instanceof Answer.Refused<?>(Status.Code code, String text)
+    public static boolean isFull(CallOutcome<?> answer) {
+        return answer instanceof CallOutcome.Failed<?>(Status.Code code, String text)
                 && code == Status.Code.RESOURCE_EXHAUSTED
                 && text.equals("etcdserver: mvcc: database space exceeded");
     }
@@ -52,7 +53,7 @@ public final class Space {
         member.client().call(KVGrpc.getCompactMethod(), compaction).orFail();
     }
 
-    public static Answer<DefragmentResponse> defragment(Member member) {
+    public static CallOutcome<DefragmentResponse> defragment(Member member) {
         var nothing = DefragmentRequest.getDefaultInstance();
         return member.client().call(MaintenanceGrpc.getDefragmentMethod(), nothing);
     }

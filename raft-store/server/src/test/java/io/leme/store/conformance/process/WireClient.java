@@ -8,13 +8,17 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.leme.fixtures.Eventually;
+import io.leme.testbed.cluster.CallOutcome;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 /// A gRPC client of one member without failover or interpretation. Only [#settle] repeats a call.
 public final class WireClient implements AutoCloseable {
@@ -43,37 +47,43 @@ public final class WireClient implements AutoCloseable {
     }
 
     /// One request, one answer, within a minute.
-    public <Q, A> Answer<A> call(MethodDescriptor<Q, A> method, Q request) {
+    public <Q, A> CallOutcome<A> call(MethodDescriptor<Q, A> method, Q request) {
         return call(method, request, DEADLINE);
     }
 
     /// One request, one answer, within the given time.
-    public <Q, A> Answer<A> call(MethodDescriptor<Q, A> method, Q request, Duration deadline) {
+    public <Q, A> CallOutcome<A> call(MethodDescriptor<Q, A> method, Q request, Duration deadline) {
         return call(channel, method, request, deadline);
     }
 
-    private <Q, A> Answer<A> call(
+    private <Q, A> CallOutcome<A> call(
             Channel through, MethodDescriptor<Q, A> method, Q request, Duration deadline) {
         forgetFailedConnects();
-        var options =
-                CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
-        try {
-            return new Answer.Given<>(
-                    ClientCalls.blockingUnaryCall(through, method, options, request));
-        } catch (StatusRuntimeException refused) {
-            String text = refused.getStatus().getDescription();
-            return new Answer.Refused<>(refused.getStatus().getCode(), text == null ? "" : text);
-        }
+        return CallOutcome.of(through, method, request, deadline);
     }
 
     /// Sends a request again while the cluster is unavailable, as it is when its leader changes.
     /// Only for requests that may take effect twice.
-    public <Q, A> Answer<A> settle(MethodDescriptor<Q, A> method, Q request) {
-        return Answer.settled(() -> call(method, request));
+    public <Q, A> CallOutcome<A> settle(MethodDescriptor<Q, A> method, Q request) {
+        return settled(() -> call(method, request));
+    }
+
+    /// The first answer of a call that is not `UNAVAILABLE`.
+    public static <A> CallOutcome<A> settled(Supplier<CallOutcome<A>> call) {
+        var last = new AtomicReference<CallOutcome<A>>();
+        return Eventually.poll(
+                () -> "another answer than " + last,
+                () -> {
+                    last.set(call.get());
+                    return last.get() instanceof CallOutcome.Failed<A> refused
+                                    && refused.code() == Status.Code.UNAVAILABLE
+                            ? Optional.empty()
+                            : Optional.of(last.get());
+                });
     }
 
     /// One request, one answer, with a token in the metadata.
-    public <Q, A> Answer<A> callAs(String token, MethodDescriptor<Q, A> method, Q request) {
+    public <Q, A> CallOutcome<A> callAs(String token, MethodDescriptor<Q, A> method, Q request) {
         return call(withHeader(channel, "token", token), method, request, DEADLINE);
     }
 
