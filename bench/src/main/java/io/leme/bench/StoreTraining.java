@@ -1,7 +1,7 @@
 package io.leme.bench;
 
-import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.cluster.CallOutcome;
+import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
