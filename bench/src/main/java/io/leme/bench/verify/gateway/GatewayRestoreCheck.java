@@ -102,7 +102,9 @@ record GatewayRestoreCheck(List<GatewayCaller> gateways, RoundContext round) {
 
         long revision() {
             String field = path.equals(KEYS) ? "/revision" : "/object/metadata/resourceVersion";
-            return lines.stream().mapToLong(line -> line.at(field).asLong()).reduce(listed, Math::max);
+            return lines.stream()
+                    .mapToLong(line -> line.at(field).asLong())
+                    .reduce(listed, Math::max);
         }
 
         boolean hasExpired() {

@@ -6,6 +6,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoEventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -78,11 +79,9 @@ final class ApiChannel {
     /// Begins to connect.
     ApiChannel(Route route, EventLoopGroup loops) {
         this.route = route;
-        var loop = (IoEventLoop) loops.next();
-        this.socket =
-                loop.isIoType(NioIoHandler.class)
-                        ? new NioSocketChannel()
-                        : new EpollSocketChannel();
+        EventLoop loop = loops.next();
+        boolean nio = ((IoEventLoop) loop).isIoType(NioIoHandler.class);
+        this.socket = nio ? new NioSocketChannel() : new EpollSocketChannel();
         this.exchanges = new Exchanges();
         socket.config().setOption(ChannelOption.TCP_NODELAY, true);
         var _ = loop.register(socket);
