@@ -7,7 +7,6 @@ import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Spread;
-import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,15 +23,11 @@ import java.util.function.Consumer;
 /// operation while the other is filled, because the filling warms a JVM up, which would hide
 /// growth.
 public final class GrowthRun {
-    private static final List<String> HEADING =
-            List.of("row", "N", "server", "at N, ms", "at 10 N, ms", "ratio", "bound", "");
-
     private static final Duration LONGEST_CATCH_UP = Duration.ofSeconds(6);
 
     private final Phases phases;
     private final int minRounds;
     private final ResultCollector collector;
-    private final List<List<String>> table = new ArrayList<>(List.of(HEADING));
     private boolean passed = true;
 
     /// A program under test.
@@ -64,7 +59,7 @@ public final class GrowthRun {
 
     /// The table so far, followed by the reasons of failures.
     public String text() {
-        return TextTable.layOut(table) + TextTable.of(collector.results(""));
+        return collector.text();
     }
 
     private <C> boolean keepsBound(GrowthRow<C> row, Contender<C> contender)
@@ -84,18 +79,15 @@ public final class GrowthRun {
                         });
         double ratio = large.medianMillis() / small.medianMillis();
         boolean kept = answered && ratio <= row.scaling().bound;
-        String verdict = kept ? "ok" : answered ? "EXCEEDED" : "FAILED";
-        table.add(
-                List.of(
-                        row.name(),
-                        String.format(Locale.ROOT, "%,d %s", row.size(), row.unit()),
-                        contender.name(),
-                        Spread.format(small.medianMillis()),
-                        Spread.format(large.medianMillis()),
-                        Spread.format(ratio),
-                        Spread.format(row.scaling().bound),
-                        verdict));
-        collector.report("  ratio " + Spread.format(ratio) + ", " + verdict);
+        collector.put("row", row.name());
+        collector.put("N", String.format(Locale.ROOT, "%,d %s", row.size(), row.unit()));
+        collector.put("server", contender.name());
+        collector.measure("at N, ms", small.medianMillis());
+        collector.measure("at 10 N, ms", large.medianMillis());
+        collector.measure("ratio", ratio);
+        collector.measure("bound", row.scaling().bound);
+        collector.put("", kept ? "ok" : answered ? "EXCEEDED" : "FAILED");
+        collector.endRow("");
         return kept;
     }
 

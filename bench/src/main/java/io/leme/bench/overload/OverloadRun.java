@@ -11,7 +11,7 @@ import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Polling;
-import io.leme.testbed.report.Spread;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -22,16 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Runs `leme bench overload`: the rounds of each scenario beside the ordinary user. A server that
 /// dies or stops answering is replaced, so that the remaining scenarios have results too.
 public final class OverloadRun implements BenchCommand {
-    private static final String HEADING =
-            "scenario,alive,pods,responses,median s,longest s,user p99 ms,user errors,heap MB,"
-                    + "extra MB,RSS MB";
-
     /// More than the requests of controllers hold.
     private static final long IDLE_REQUEST_BYTES = 512 * 1024;
 
@@ -44,9 +41,7 @@ public final class OverloadRun implements BenchCommand {
     private final ScenarioRounds.Amounts amounts;
     private final boolean measuresHeap;
     private final List<HttpProtocol> protocols;
-    private final List<List<String>> rows = new ArrayList<>(List.of(List.of(HEADING.split(","))));
-    private final List<String> notes = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final ResultCollector results = new ResultCollector(System.err::println);
 
     public OverloadRun(CommandLine line) {
         this(line, ScenarioRounds.Amounts.full(line.number("--pods"), line.number("--keys")), true);
@@ -76,7 +71,7 @@ public final class OverloadRun implements BenchCommand {
         }
         String load =
                 describe("{--rounds} rounds with HTTP " + line.text("--http") + "; {--keys} keys");
-        return OverloadedServer.publish(this, "overload.txt", load, rows, notes, problems);
+        return OverloadedServer.publish(this, "overload.txt", load, results);
     }
 
     private void runOn(OverloadedServer target, Deque<OverloadScenario> remaining)
@@ -89,7 +84,7 @@ public final class OverloadRun implements BenchCommand {
             }
         }
         if (listsAllPods && rounds.pods() < amounts.pods()) {
-            notes.add(
+            results.addNote(
                     rounds.pods()
                             + describe(" of {--pods} pods fit; the server refused more with 429"));
         }
@@ -98,7 +93,8 @@ public final class OverloadRun implements BenchCommand {
             Thread.sleep(idle);
             MemoryUse left = target.memory();
             String note = describe("after {--idle} s without load: heap %s MB, RSS %s MB");
-            notes.add(note.formatted(mebibytes(left.heapBytes()), mebibytes(left.residentBytes())));
+            results.addNote(
+                    note.formatted(mebibytes(left.heapBytes()), mebibytes(left.residentBytes())));
         }
     }
 
@@ -138,15 +134,8 @@ public final class OverloadRun implements BenchCommand {
             if (!scenario.madeProgress(outcomes)) {
                 found.add("no request succeeded");
             }
-            rows.add(row());
-            String used =
-                    " (CPU so far: server %.0f s, driver %.0f s)"
-                            .formatted(server.cpuSeconds(), ProcessGroup.DRIVER.cpuSeconds());
-            System.err.println(String.join("  ", rows.getLast()) + used);
-            for (String problem : found) {
-                problems.add(scenario + ": " + problem);
-                System.err.println(problems.getLast());
-            }
+            addRow();
+            found.forEach(problem -> results.addProblem(scenario + ": " + problem));
             return fit;
         }
 
@@ -199,19 +188,26 @@ public final class OverloadRun implements BenchCommand {
             return (long) Double.parseDouble(found.group(1));
         }
 
-        private List<String> row() {
-            return List.of(
-                    scenario.toString(),
-                    target.server().process().isAlive() ? "yes" : "no",
-                    Integer.toString(rounds.pods()),
-                    outcomes.toString(),
-                    Spread.format(outcomes.seconds(50)),
-                    Spread.format(outcomes.seconds(100)),
-                    work.map(each -> Long.toString(each.p99Millis())).orElse("-"),
-                    work.map(each -> Integer.toString(each.errors())).orElse("-"),
-                    mebibytes(before.heapBytes()) + " > " + mebibytes(after.heapBytes()),
-                    mebibytes(extraHeapBytes),
-                    mebibytes(before.residentBytes()) + " > " + mebibytes(after.residentBytes()));
+        private void addRow() {
+            LocalApiServer server = target.server();
+            results.put("scenario", scenario.toString());
+            results.put("alive", server.process().isAlive() ? "yes" : "no");
+            results.put("pods", Integer.toString(rounds.pods()));
+            results.put("responses", outcomes.toString());
+            results.measure("median s", outcomes.seconds(50));
+            results.measure("longest s", outcomes.seconds(100));
+            results.put("user p99 ms", work.map(each -> "" + each.p99Millis()).orElse("-"));
+            results.put("user errors", work.map(each -> "" + each.errors()).orElse("-"));
+            results.put("heap MB", change(MemoryUse::heapBytes));
+            results.put("extra MB", mebibytes(extraHeapBytes));
+            results.put("RSS MB", change(MemoryUse::residentBytes));
+            results.endRow(
+                    " (CPU so far: server %.0f s, driver %.0f s)"
+                            .formatted(server.cpuSeconds(), ProcessGroup.DRIVER.cpuSeconds()));
+        }
+
+        private String change(Function<MemoryUse, Long> bytes) {
+            return mebibytes(bytes.apply(before)) + " > " + mebibytes(bytes.apply(after));
         }
     }
 }

@@ -9,7 +9,7 @@ import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
-import io.leme.testbed.report.TextTable;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -89,23 +89,13 @@ record OverloadedServer(LocalApiServer server, BenchNamespace heavy, BenchNamesp
     }
 
     /// Prints and saves the results of a command, and returns its exit status.
-    ///
-    /// @param rows of a table, the heading first
-    static int publish(
-            BenchCommand command,
-            String file,
-            String load,
-            List<List<String>> rows,
-            List<String> notes,
-            List<String> problems) {
+    static int publish(BenchCommand command, String file, String load, ResultCollector results) {
         String heap =
                 (command.line().text("--heap") + " " + command.line().text("--java-opts")).strip();
-        var text = new StringBuilder("%s; %s; heap %s%n".formatted(command.machine(), load, heap));
-        text.append(TextTable.layOut(rows));
-        notes.forEach(note -> text.append("%s%n".formatted(note)));
-        problems.forEach(problem -> text.append("! %s%n".formatted(problem)));
+        String text =
+                "%s; %s; heap %s%n%s".formatted(command.machine(), load, heap, results.text());
         System.out.print(text);
         command.write(file, text);
-        return problems.isEmpty() ? 0 : 1;
+        return results.passed() ? 0 : 1;
     }
 }

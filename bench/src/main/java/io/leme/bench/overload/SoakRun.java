@@ -7,6 +7,7 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.report.LineChart;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,21 +20,12 @@ public record SoakRun(CommandLine line) implements BenchCommand {
     private static final int FEWEST_SAMPLES_TO_JUDGE = 9;
     private static final double TOLERATED_GROWTH = 1.1;
 
-    private record MemorySample(long millis, int updates, long heapBytes, long residentBytes) {
-        List<String> row() {
-            return List.of(
-                    "" + millis / 1000,
-                    "" + updates,
-                    mebibytes(heapBytes),
-                    mebibytes(residentBytes));
-        }
-    }
+    private record MemorySample(long millis, long heapBytes) {}
 
     public int run() throws IOException, InterruptedException {
         requirePositive("--kinds", "--updates", "--object-bytes", "--duration");
         List<MemorySample> samples = new ArrayList<>();
-        List<String> problems = new ArrayList<>();
-        List<String> notes = new ArrayList<>();
+        var results = new ResultCollector(System.err::println);
         try (var closer = new Closer()) {
             var target = OverloadedServer.start(this, closer);
             var kinds =
@@ -42,25 +34,22 @@ public record SoakRun(CommandLine line) implements BenchCommand {
             var outcomes = new Outcomes();
             var work = new OrdinaryWork(target.ordinary());
             try (work) {
-                update(kinds, outcomes, samples);
+                update(kinds, outcomes, samples, results);
             } catch (IOException e) {
-                problems.add(target.server().explain(e.getMessage()));
+                results.addProblem(target.server().explain(e.getMessage()));
             }
-            work.problem().ifPresent(problems::add);
-            notes.add(
+            work.problem().ifPresent(results::addProblem);
+            results.addNote(
                     "responses %s; the ordinary user's p99 is %d ms, with the pauses for samples"
                             .formatted(outcomes, work.p99Millis()));
         }
         if (samples.size() < FEWEST_SAMPLES_TO_JUDGE) {
-            notes.add("too few samples to judge growth");
+            results.addNote("too few samples to judge growth");
         } else if (grows(samples.stream().map(MemorySample::heapBytes).toList())) {
-            problems.add("the heap still grew in the last third of the run");
+            results.addProblem("the heap still grew in the last third of the run");
         }
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(List.of("seconds", "updates", "heap MB", "RSS MB"));
-        samples.forEach(sample -> rows.add(sample.row()));
         String load = describe("{--kinds} kinds with objects of {--object-bytes} bytes");
-        int status = OverloadedServer.publish(this, "soak.txt", load, rows, notes, problems);
+        int status = OverloadedServer.publish(this, "soak.txt", load, results);
         write(
                 "soak.svg",
                 LineChart.file(
@@ -82,7 +71,11 @@ public record SoakRun(CommandLine line) implements BenchCommand {
         return values.stream().sorted().toList().get(values.size() / 2);
     }
 
-    private void update(CustomKinds kinds, Outcomes outcomes, List<MemorySample> samples)
+    private void update(
+            CustomKinds kinds,
+            Outcomes outcomes,
+            List<MemorySample> samples,
+            ResultCollector results)
             throws IOException, InterruptedException {
         int wanted = line.number("--updates");
         long start = System.nanoTime();
@@ -95,13 +88,12 @@ public record SoakRun(CommandLine line) implements BenchCommand {
                     throw new IOException(
                             "the JDK's jcmd is missing, or could not measure the heap");
                 }
-                samples.add(
-                        new MemorySample(
-                                millis,
-                                outcomes.count("200"),
-                                memory.heapBytes(),
-                                memory.residentBytes()));
-                System.err.println(String.join("  ", samples.getLast().row()));
+                samples.add(new MemorySample(millis, memory.heapBytes()));
+                results.put("seconds", "" + millis / 1000);
+                results.put("updates", "" + outcomes.count("200"));
+                results.put("heap MB", mebibytes(memory.heapBytes()));
+                results.put("RSS MB", mebibytes(memory.residentBytes()));
+                results.endRow("");
             }
             if (done >= 1) {
                 return;

@@ -1,6 +1,9 @@
 package io.leme.bench.scale;
 
+import static java.util.Locale.ROOT;
+
 import io.leme.testbed.cluster.ApiServer;
+import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiResponse;
 import io.leme.testbed.http.ApiWatch;
@@ -11,10 +14,10 @@ import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 
 /// One user with its own connection, which speaks protobuf. Like client-go, it repeats a request
 /// that gets 429, so a refusal shows in the latency of the call.
@@ -114,26 +117,17 @@ record ClusterClient(ApiCaller caller, Observations seen, Consumer<String> progr
                                 done.failed(e);
                             }
                         });
+        LongConsumer report =
+                done -> progress.accept(String.format(ROOT, "  %s: %,d of %,d", what, done, count));
         try {
-            new FixedCountRun(count, width, sender)
-                    .require(
-                            what,
-                            Runnable::run,
-                            done ->
-                                    progress.accept(
-                                            String.format(
-                                                    Locale.ROOT,
-                                                    "  %s: %,d of %,d",
-                                                    what,
-                                                    done,
-                                                    count)));
+            new FixedCountRun(count, width, sender).require(what, Runnable::run, report);
         } catch (IllegalStateException e) {
             throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
         }
     }
 
     /// Runs a part of the benchmark, and adds what all clients have observed to its findings.
-    void observe(Findings found, ApiServer server, ResultCollector.Step part)
+    void observe(ResultCollector found, ApiServer server, ResultCollector.Step part)
             throws InterruptedException {
         try {
             part.run();
@@ -141,7 +135,16 @@ record ClusterClient(ApiCaller caller, Observations seen, Consumer<String> progr
             seen.failed(String.valueOf(e.getMessage()));
         }
         seen.moveTo(found);
-        found.memory("server", server);
+        addMemory(found, "server", server);
+    }
+
+    /// The resident memory of processes, now and at its peak, unless they are unknown or gone.
+    static void addMemory(ResultCollector found, String whose, ProcessGroup processes) {
+        long resident = processes.residentBytes().sum();
+        if (resident > 0) {
+            found.count(whose + " resident, MB", resident >> 20);
+            found.count(whose + " resident at peak, MB", processes.peakResidentBytes() >> 20);
+        }
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.ApiServer;
 import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.cluster.ResourceMeter;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,8 +35,8 @@ final class GrowingCluster {
     }
 
     /// Grows to so many nodes, and measures.
-    Findings step(int nodes) throws InterruptedException {
-        var found = new Findings();
+    ResultCollector step(int nodes) throws InterruptedException {
+        var found = new ResultCollector(_ -> {});
         if (!line.isOn("--pods-only")) {
             found.count("nodes", nodes);
         }
@@ -50,7 +51,7 @@ final class GrowingCluster {
                         measure(found);
                     }
                 });
-        found.memory("driver", ProcessGroup.DRIVER);
+        ClusterClient.addMemory(found, "driver", ProcessGroup.DRIVER);
         return found;
     }
 
@@ -60,7 +61,7 @@ final class GrowingCluster {
     }
 
     /// Creates the pods with one write each: bound, and without a status.
-    private void fill(int nodes, Findings found) throws IOException, InterruptedException {
+    private void fill(int nodes, ResultCollector found) throws IOException, InterruptedException {
         int first = slots.size();
         int count = nodes * slots.podsPerNode() - first;
         try (var closer = new Closer()) {
@@ -88,7 +89,8 @@ final class GrowingCluster {
         }
     }
 
-    private void startKubelets(int nodes, Findings found) throws IOException, InterruptedException {
+    private void startKubelets(int nodes, ResultCollector found)
+            throws IOException, InterruptedException {
         int first = kubelets.size();
         long start = System.nanoTime();
         admin.forEach(
@@ -102,7 +104,7 @@ final class GrowingCluster {
                 "watches", 1 + kubelets.values().stream().mapToLong(KubeletClient::watches).sum());
     }
 
-    private void measure(Findings found) throws IOException, InterruptedException {
+    private void measure(ResultCollector found) throws IOException, InterruptedException {
         Duration ramp = line.seconds("--ramp");
         Duration length = ramp.plus(line.seconds("--duration"));
         try (var load = new SteadyLoad(admin, slots, List.copyOf(kubelets.values()))) {

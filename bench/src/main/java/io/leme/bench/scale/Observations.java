@@ -3,11 +3,14 @@ package io.leme.bench.scale;
 import io.leme.testbed.http.ApiWatch;
 import io.leme.testbed.http.ObjectHead;
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.Spread;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
@@ -135,18 +138,17 @@ final class Observations implements ApiWatch.Listener {
 
     /// Adds all observations so far to the findings, and forgets them. Clients recover from
     /// refusals and from ended watches, so these are problems only by the delay that they cause.
-    synchronized void moveTo(Findings found) {
-        List<String> problems = found.problems();
+    synchronized void moveTo(ResultCollector found) {
         latencyMicros.forEach((kind, micros) -> {
-            found.latency(kind.label(), micros);
+            addLatency(found, kind.label(), micros);
             long p99 = micros.getValueAtPercentile(99) / 1000;
             if (p99 >= kind.objectiveSeconds() * 1000L) {
-                problems.add(
+                found.addProblem(
                         "%s: p99 of %d ms, not under %d s"
                                 .formatted(kind.label(), p99, kind.objectiveSeconds()));
             }
         });
-        found.latency("write to watch event", eventDelayMicros);
+        addLatency(found, "write to watch event", eventDelayMicros);
         found.count("repeated after 429", refusals);
         if (earlyWatches > 0) {
             found.count("new watches repeated after 403", earlyWatches);
@@ -154,10 +156,10 @@ final class Observations implements ApiWatch.Listener {
         found.count("errors", errors);
         found.count("ended watches", endedWatches);
         found.count("missed events", owed.size());
-        errorsBySubject.values().forEach(each -> problems.add(each.count + " x " + each.first));
+        errorsBySubject.values().forEach(each -> found.addProblem(each.count + " x " + each.first));
         if (!owed.isEmpty()) {
             WatchedEvent any = owed.keySet().iterator().next();
-            problems.add(
+            found.addProblem(
                     "%d missed events, such as %s at %s"
                             .formatted(owed.size(), any.event, any.watch));
         }
@@ -165,5 +167,15 @@ final class Observations implements ApiWatch.Listener {
         eventDelayMicros.reset();
         measuredFromNanos = OptionalLong.empty();
         errors = refusals = earlyWatches = endedWatches = 0;
+    }
+
+    /// The 99th percentile, and the number of values.
+    private static void addLatency(ResultCollector found, String what, Histogram micros) {
+        if (micros.getTotalCount() > 0) {
+            String p99 = Spread.format(micros.getValueAtPercentile(99) / 1e3);
+            found.put(
+                    what + ", p99 ms (of)",
+                    String.format(Locale.ROOT, "%s (%,d)", p99, micros.getTotalCount()));
+        }
     }
 }

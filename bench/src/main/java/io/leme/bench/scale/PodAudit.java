@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.http.ApiWatch;
 import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.report.ResultCollector;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ import java.util.stream.IntStream;
 
 /// Checks on a quiet cluster that lists have exactly the pods that should exist, and that a watch
 /// sees their changes.
-record PodAudit(ClusterClient admin, PodSlots slots, Findings found) {
+record PodAudit(ClusterClient admin, PodSlots slots, ResultCollector found) {
     /// As in client-go's pager and kubectl.
     private static final int PAGE_SIZE = 500;
 
@@ -73,7 +74,7 @@ record PodAudit(ClusterClient admin, PodSlots slots, Findings found) {
             String problem =
                     "the pages lack %d pods, and have %d that are repeated or should not exist"
                             .formatted(missing.size(), surplus);
-            found.problems().add(problem);
+            found.addProblem(problem);
         }
     }
 

@@ -9,6 +9,8 @@ import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.report.ResultCollector;
+import io.leme.testbed.report.TextTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +36,8 @@ public final class ScaleRun implements BenchCommand {
 
     private final CommandLine line;
     private final long startNanos = System.nanoTime();
-    private final List<Findings> steps = new ArrayList<>();
-    private final Map<String, Findings> checks = new LinkedHashMap<>();
+    private final List<ResultCollector> steps = new ArrayList<>();
+    private final Map<String, ResultCollector> checks = new LinkedHashMap<>();
     private int podBytes;
     private boolean finished;
 
@@ -79,7 +81,8 @@ public final class ScaleRun implements BenchCommand {
                 }
             }
         }
-        return Stream.concat(steps.stream(), checks.values().stream()).allMatch(Findings::passed)
+        return Stream.concat(steps.stream(), checks.values().stream())
+                        .allMatch(ResultCollector::passed)
                 ? 0
                 : 1;
     }
@@ -102,7 +105,7 @@ public final class ScaleRun implements BenchCommand {
                     || hasDied(server, steps.getLast())) {
                 return;
             }
-            Findings quiet = begin("without load");
+            ResultCollector quiet = begin("without load");
             admin.observe(quiet, server, new PodAudit(admin, slots, quiet)::checkAll);
             if (hasDied(server, quiet)) {
                 return;
@@ -138,9 +141,9 @@ public final class ScaleRun implements BenchCommand {
         for (int step = 1; ; step++) {
             progress("step %d of %d".formatted(step, last));
             int nodes = (int) ((long) line.number("--nodes") * step / last);
-            Findings found = cluster.step(nodes);
+            ResultCollector found = cluster.step(nodes);
             steps.add(found);
-            progress(Findings.table(List.of(found)).stripTrailing());
+            progress(table(List.of(found)).stripTrailing());
             if (step == last
                     || !(found.passed()
                             || (line.isOn("--keep-going") && cluster.hasGrownTo(nodes)))) {
@@ -150,7 +153,7 @@ public final class ScaleRun implements BenchCommand {
     }
 
     private void restart(LocalApiServer own, PodSlots slots) throws InterruptedException {
-        Findings found = begin("after a restart");
+        ResultCollector found = begin("after a restart");
         long stopping = System.nanoTime();
         own.process().close();
         long starting = System.nanoTime();
@@ -167,19 +170,19 @@ public final class ScaleRun implements BenchCommand {
             }
             var _ = hasDied(own, found);
         } catch (IOException e) {
-            found.problems().add(String.valueOf(e.getMessage()));
+            found.addProblem(String.valueOf(e.getMessage()));
         }
     }
 
-    private Findings begin(String title) {
+    private ResultCollector begin(String title) {
         progress(title);
-        return checks.computeIfAbsent(title, _ -> new Findings());
+        return checks.computeIfAbsent(title, _ -> new ResultCollector(_ -> {}));
     }
 
     /// Whether the run's own server has ended, which is then a problem.
-    private static boolean hasDied(ApiServer server, Findings found) {
+    private static boolean hasDied(ApiServer server, ResultCollector found) {
         if (server instanceof LocalApiServer own && !own.process().isAlive()) {
-            found.problems().add(own.explain("the server has exited"));
+            found.addProblem(own.explain("the server has exited"));
             return true;
         }
         return false;
@@ -202,21 +205,28 @@ public final class ScaleRun implements BenchCommand {
         return machine() + "; " + target + "; " + describe(what);
     }
 
+    /// A table with a column for each step, and their problems.
+    private static String table(List<ResultCollector> columns) {
+        var problems = columns.stream().flatMap(each -> each.problems().stream()).toList();
+        return TextTable.ofColumns(columns.stream().map(ResultCollector::row).toList()).indent(2)
+                + TextTable.lines("  ! ", problems);
+    }
+
     /// The results so far, also of a run that was interrupted.
     String text() {
         var text =
                 new StringBuilder(
                         String.format(
                                 Locale.ROOT, "steps, with new pods of %,d bytes%n", podBytes));
-        text.append(Findings.table(steps));
-        checks.forEach((title, found) ->
-                text.append("%s%n%s".formatted(title, Findings.table(List.of(found)))));
-        List<Findings> passed = steps.stream().takeWhile(Findings::passed).toList();
+        text.append(table(steps));
+        checks.forEach(
+                (title, found) -> text.append("%s%n%s".formatted(title, table(List.of(found)))));
+        List<ResultCollector> passed = steps.stream().takeWhile(ResultCollector::passed).toList();
         String verdict =
                 passed.isEmpty()
                         ? "the first step failed"
                         : "the steps passed up to %s pods"
-                                .formatted(passed.getLast().figures().get("pods"));
+                                .formatted(passed.getLast().row().get("pods"));
         return "%s%s%s%n".formatted(text, verdict, finished ? "" : "; the run was interrupted");
     }
 }

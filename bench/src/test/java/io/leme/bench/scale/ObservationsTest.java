@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.testbed.http.ApiWatch;
 import io.leme.testbed.http.ObjectHead;
 import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.report.ResultCollector;
 import org.junit.jupiter.api.Test;
 
 class ObservationsTest {
@@ -63,13 +64,13 @@ class ObservationsTest {
     void anEndedWatchIsCountedAndIsNoProblem() {
         seen.ended();
 
-        Findings found = findings();
-        assertThat(found.figures()).containsEntry("ended watches", "1");
+        ResultCollector found = findings();
+        assertThat(found.row()).containsEntry("ended watches", "1");
         assertThat(found.passed()).isTrue();
     }
 
-    private Findings findings() {
-        var found = new Findings();
+    private ResultCollector findings() {
+        var found = new ResultCollector(_ -> {});
         seen.moveTo(found);
         return found;
     }

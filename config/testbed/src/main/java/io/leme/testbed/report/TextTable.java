@@ -24,7 +24,7 @@ public final class TextTable {
                 results.scenarios().stream()
                         .map(scenario -> of(results, scenario))
                         .collect(Collectors.joining(System.lineSeparator()));
-        return tables + problems(results);
+        return tables + lines("! ", results.problems());
     }
 
     /// A row for each step or scenario, and for each server if there are several.
@@ -65,11 +65,13 @@ public final class TextTable {
         return results.scenarios().stream()
                         .map(each -> failures(results, each, each + ": "))
                         .collect(Collectors.joining())
-                + problems(results);
+                + lines("! ", results.problems());
     }
 
-    private static String problems(Results results) {
-        return results.problems().stream().map("! %s%n"::formatted).collect(Collectors.joining());
+    public static String lines(String prefix, List<String> texts) {
+        return texts.stream()
+                .map(text -> prefix + text + System.lineSeparator())
+                .collect(Collectors.joining());
     }
 
     /// The table of one scenario: one row for each server, then the ratios of the first one to the
@@ -130,6 +132,9 @@ public final class TextTable {
 
     /// Aligns the cells of rows of equal length in columns.
     public static String layOut(List<List<String>> rows) {
+        if (rows.isEmpty()) {
+            return "";
+        }
         if (Boolean.getBoolean(MARKDOWN_PROPERTY)) {
             return markdown(rows);
         }
@@ -166,6 +171,6 @@ public final class TextTable {
             rows.add(new ArrayList<>(List.of(label)));
             columns.forEach(column -> rows.getLast().add(column.getOrDefault(label, "-")));
         }
-        return rows.isEmpty() ? "" : layOut(rows);
+        return layOut(rows);
     }
 }
