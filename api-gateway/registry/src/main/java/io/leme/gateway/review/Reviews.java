@@ -191,7 +191,9 @@ public final class Reviews {
         List<String> errors = new ArrayList<>();
         if (decision instanceof Decision.Failed) {
             errors.add(decision.reason());
-        } else JsonFields.putUnlessEmpty(status, "reason", decision.reason());
+        } else {
+            JsonFields.putUnlessEmpty(status, "reason", decision.reason());
+        }
         errors.addAll(SelectorAttributes.omissions(review.at("/spec/resourceAttributes")));
         if (!errors.isEmpty()) {
             status.put("evaluationError", String.join("; ", errors));
