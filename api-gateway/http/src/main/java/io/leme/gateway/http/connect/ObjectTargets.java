@@ -9,7 +9,6 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.view.NodeView;
 import io.leme.machinery.view.PodView;
@@ -26,7 +25,7 @@ record ObjectTargets(
 
     /// The newest state of an object of the core group.
     ///
-    /// @throws ApiException NotFound
+    /// @throws io.leme.machinery.meta.status.ApiException NotFound
     ObjectNode get(String plural, NamespacedName name) {
         return resource(plural).get(name, "").tree();
     }
@@ -39,7 +38,7 @@ record ObjectTargets(
         return catalog.get().find(new GroupVersionResource("", "v1", plural)).orElseThrow();
     }
 
-    /// @throws ApiException NotFound if there is no such node
+    /// @throws io.leme.machinery.meta.status.ApiException NotFound if there is no such node
     Kubelet kubelet(String nodeName) {
         ObjectNode node = get("nodes", new NamespacedName("", nodeName));
         return simulated(node)
