@@ -33,19 +33,29 @@ find_cache() {
 is_built() {
   local target jar jars sources=("$home"/{pom.xml,.mvn,raft-store/pom.xml} "$home"/{raft-store/*,client/wire}/{pom.xml,src/main})
   [[ $1 == raft-store ]] || sources+=("$home"/{"$1",api-gateway,api-gateway/*,client/java}/{pom.xml,src/main,src/build})
+  [[ $1 != bench ]] || sources+=("$home"/config/testbed/{pom.xml,src/main})
   find_target "$1"
   [[ -s $target/leme-built ]] && find_jars "$1" && [[ ${jars[*]} == *" $home/client/wire/target/"* ]] || return 1
   for jar in "${jars[@]}"; do [[ -s $jar ]] || return 1; done
   [[ -z $(find "${sources[@]}" -newer "$target/leme-built" 2>/dev/null) ]]
 }
 
+# A training builds the benchmarks, and with them both servers. It must not replace jars that may be in use.
+are_servers_current() {
+  local target
+  find_target api-gateway
+  if [[ -s $target/leme-built ]]; then is_built api-gateway; else is_built raft-store; fi
+}
+
 # prepare PROGRAM: builds it, and trains the caches that the command needs. For `all`, Java decides what is stale.
 prepare() {
   print_stored_help
+  # Each of the two takes some milliseconds, so they run at the same time.
+  is_built "$1" &
+  local check=$!
   find_jdk
-  if ! is_built "$1"; then
-    # A training never rebuilds the program that it trains, because a server may be running from its jars.
-    [[ -z ${LEME_TRAINING:-} ]] || is_built "$LEME_TRAINING" || die "the sources have changed during the training"
+  if ! wait "$check"; then
+    [[ -z ${LEME_TRAINING:-} ]] || are_servers_current || die "the sources have changed during the training"
     step "-Dleme.build=$1"
   fi
   [[ ${LEME_AOT:-on} != off ]] || return 0
@@ -79,12 +89,14 @@ train_in_background() {
     [[ -z $(find "$cache.attempt" -mmin -10 -newer "${cache%/*}/leme-built" 2>/dev/null) ]] || continue
     # The training's servers must not make the kernel kill the user's.
     find_memory ''
-    ((memory >= 3584)) && touch "$cache.attempt" 2>/dev/null || return 1
+    ((memory >= 3584)) && are_servers_current && touch "$cache.attempt" 2>/dev/null || return 1
     missing+=,$2$variant
   done
   local typed=(build) program=leme niceness=10
   # The outer subshell ends at once, so that the JVM gets no child that it does not know of.
+  # Each training empties the log, and then appends, because an earlier one may still write to it.
   [[ -z $missing ]] || (
+    : >"$home/target/leme-train.log"
     exec_tool "-Dleme.train=${missing#,}" "-Dleme.train.beside=$1" </dev/null >>"$home/target/leme-train.log" 2>&1 &
   )
 }

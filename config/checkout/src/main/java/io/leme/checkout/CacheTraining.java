@@ -49,14 +49,13 @@ final class CacheTraining implements AutoCloseable {
     private boolean inBackground;
 
     /// @param name one of [#CACHES]
-    /// @param parent of the temporary directory, on the file system of the cache
-    CacheTraining(Checkout checkout, Path script, String name, Path parent) throws IOException {
+    /// @param directory on the file system of the cache; it is emptied now, and deleted at the end
+    CacheTraining(Checkout checkout, Path script, String name, Path directory) throws IOException {
         this.checkout = checkout;
         this.script = script;
         this.name = name;
-        // A training that was killed has left it behind.
-        Checkout.delete(parent.resolve("leme-train"));
-        this.directory = Files.createDirectory(parent.resolve("leme-train"));
+        Checkout.delete(directory);
+        this.directory = Files.createDirectory(directory);
     }
 
     /// Trains with the processor time that nothing else wants.
@@ -90,10 +89,11 @@ final class CacheTraining implements AutoCloseable {
             throws IOException, InterruptedException {
         Path cache = cacheOf(checkout, name);
         long stale = cache.toFile().lastModified();
+        // The name is fixed, so that the next training deletes what a killed one has left.
+        Path directory = checkout.path("target/leme-train");
         try (var _ = checkout.lock("leme-train.lock");
                 var training =
-                        new CacheTraining(
-                                checkout, checkout.path("leme"), name, checkout.path("target"))) {
+                        new CacheTraining(checkout, checkout.path("leme"), name, directory)) {
             // Another process may have trained it while this one waited.
             if (cache.toFile().lastModified() != stale) {
                 return;
@@ -235,7 +235,7 @@ final class CacheTraining implements AutoCloseable {
         ProcessBuilder process = checkout.process(script, List.of(arguments.split("\\s+")));
         Map<String, String> environment = process.environment();
         environment.keySet().removeIf(variable -> variable.startsWith("LEME_"));
-        environment.put("LEME_TRAINING", programOf(name));
+        environment.put("LEME_TRAINING", "on");
         environment.putAll(Map.of("LEME_AOT", "off", "LEME_JAVA_OPTS", javaOptions));
         return process.directory(directory.toFile())
                 .redirectInput(ProcessBuilder.Redirect.PIPE)

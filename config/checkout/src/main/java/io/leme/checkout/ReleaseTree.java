@@ -161,7 +161,8 @@ record ReleaseTree(Checkout checkout, Path parent, String platform) {
     private void train() throws IOException, InterruptedException {
         Path script = folder().resolve("bin/leme");
         for (String cache : CacheTraining.CACHES) {
-            try (var training = new CacheTraining(checkout, script, cache, parent)) {
+            Path directory = Files.createTempDirectory(parent, "leme-train.");
+            try (var training = new CacheTraining(checkout, script, cache, directory)) {
                 if (!training.run()) {
                     throw new IOException("the training failed; LEME_AOT=off packs without caches");
                 }

@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -120,6 +121,8 @@ class LauncherTest {
     @Test
     void aTrainingInTheBackgroundEndsWithItsServer() throws Exception {
         withMemory(8192);
+        withCurrentBuild();
+        Files.writeString(tree.resolve("target/leme-train.log"), "of an earlier training");
 
         assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--nodes=x"))
                 .contains("one is trained in the background");
@@ -131,10 +134,49 @@ class LauncherTest {
     @Test
     void aSmallMachineTrainsNothingInTheBackground() throws Exception {
         withMemory(2048);
+        withCurrentBuild();
 
         assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "up", "--nodes=x"))
                 .contains("'./leme build' trains one");
         assertThat(attempts()).isEmpty();
+    }
+
+    @Test
+    void aTrainingOfTheStoreDoesNotRebuildAStaleGateway() throws Exception {
+        withMemory(8192);
+        withCurrentBuild();
+        edit("api-gateway/api");
+
+        assertThat(run(tree, List.of("LEME_AOT=on"), "./leme", "store", "--unknown"))
+                .contains("'./leme build' trains one");
+        assertThat(run(tree, List.of("LEME_TRAINING=on"), "./leme", "bench", "certificates", "k"))
+                .contains("the sources have changed during the training");
+    }
+
+    @Test
+    void anEditOfTheTestbedRebuildsTheBenchmarks() throws Exception {
+        withCurrentBuild();
+        String[] command = {"./leme", "bench", "certificates", "keys"};
+        assertThat(run(tree, List.of(), command)).doesNotContain("building");
+
+        edit("config/testbed");
+
+        assertThat(run(tree, List.of(), command)).contains("building");
+    }
+
+    /// Gives each program a stamp that the script accepts.
+    private void withCurrentBuild() throws IOException {
+        Path jar = Files.createDirectories(tree.resolve("client/wire/target")).resolve("a.jar");
+        String path = Files.writeString(jar, "x").toRealPath().toString();
+        for (String module : List.of("raft-store/server", "api-gateway/launcher", "bench")) {
+            Path target = Files.createDirectories(tree.resolve(module + "/target"));
+            Files.writeString(target.resolve("leme-built"), path + ":" + path);
+        }
+    }
+
+    private void edit(String module) throws IOException {
+        Path sources = Files.createDirectories(tree.resolve(module + "/src/main"));
+        Files.setLastModifiedTime(sources, FileTime.from(Instant.now().plusSeconds(60)));
     }
 
     private void withMemory(int megabytes) throws IOException {
