@@ -3,7 +3,11 @@ package io.leme.launcher;
 import io.leme.common.time.LocalZone;
 import io.leme.launcher.terminal.TerminalCommands;
 import io.leme.launcher.terminal.text.Terminal;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /// The commands that are clients of a gateway or store, such as `leme log`. The system property
 /// `leme.program` is the name by which they were called, if that is not `leme`.
@@ -11,8 +15,12 @@ public final class TerminalMain {
     private TerminalMain() {}
 
     public static void main(String[] arguments) {
-        LocalZone.install();
         silenceLogs();
+        // A command with this flag calls a store, which may have no TLS.
+        if (!List.of(arguments).contains("--endpoints")) {
+            Thread.ofPlatform().daemon().start(new FutureTask<>(TerminalMain::prepareCurve));
+        }
+        LocalZone.install();
         String program = System.getProperty("leme.program", "leme");
         int code = TerminalCommands.run(program, List.of(arguments), Terminal.ofProcess());
         // An AOT cache records only one process, so its training names further command lines.
@@ -20,6 +28,14 @@ public final class TerminalMain {
             code |= TerminalCommands.run(program, List.of(line.split(" ")), Terminal.ofProcess());
         }
         System.exit(code);
+    }
+
+    /// The JDK spends 60 ms on a table at its first use of the curve P-256, which the handshake
+    /// with a gateway would wait for.
+    private static KeyPair prepareCurve() throws GeneralSecurityException {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+        generator.initialize(256);
+        return generator.generateKeyPair();
     }
 
     static void silenceLogs() {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -235,9 +236,10 @@ public final class RequestMetrics {
         return flows;
     }
 
-    /// All metrics in Prometheus text format.
-    public String scrape() {
-        return registry.scrape() + apart.scrape();
+    /// These metrics in Prometheus text format, or all if there are no names.
+    public String scrape(String... names) {
+        Set<String> selected = names.length == 0 ? null : Set.copyOf(List.of(names));
+        return registry.scrape("text/plain", selected) + apart.scrape("text/plain", selected);
     }
 
     /// The results of the health checks in that format.

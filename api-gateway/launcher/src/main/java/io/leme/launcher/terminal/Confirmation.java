@@ -9,12 +9,8 @@ import java.io.IOException;
 final class Confirmation {
     private Confirmation() {}
 
-    /// @throws TerminalFailure unless the user agrees
-    static void ask(Terminal terminal) {
-        ask(terminal, "Use --yes or --dry-run.");
-    }
-
     /// @param advice for a caller without a terminal
+    /// @throws TerminalFailure unless the user agrees
     static void ask(Terminal terminal, String advice) {
         BufferedReader keyboard =
                 terminal.keyboard()

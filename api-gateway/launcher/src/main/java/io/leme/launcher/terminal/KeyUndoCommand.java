@@ -55,7 +55,7 @@ final class KeyUndoCommand extends KeyCommand {
             return;
         }
         if (!yes) {
-            Confirmation.ask(terminal);
+            Confirmation.ask(terminal, "Use --yes or --dry-run.");
         }
         long revision = transactions.commit("See 'leme log', and " + again);
         terminal.out().line(outcome + " at revision " + revision);

@@ -62,7 +62,7 @@ final class UndoCommand extends ApiCommand {
                     }
                     approved = effect;
                     if (!yes) {
-                        Confirmation.ask(terminal);
+                        Confirmation.ask(terminal, "Use --yes or --dry-run.");
                         // No precondition covers the other objects that the plan has checked.
                         continue;
                     }

@@ -33,6 +33,11 @@ class UpStatusTest {
                             "leme_backup_timestamp_seconds 5.0",
                             "leme_cluster_problems{kind=\"unfinished_join\"} 0.0",
                             "leme_gateway_ready 1.0");
+            assertThat(machine.send("GET", "/metrics?name%5B%5D=leme_gateway_ready", "").lines())
+                    .filteredOn(line -> !line.startsWith("#"))
+                    .containsExactly("leme_gateway_ready 1.0");
+            assertThat(machine.leme().run("status -o json").out())
+                    .containsPattern("(?s)\"gateways\".*gateway\\.crt");
         }
     }
 }

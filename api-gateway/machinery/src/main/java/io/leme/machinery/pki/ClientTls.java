@@ -40,7 +40,7 @@ public final class ClientTls {
             throws GeneralSecurityException, IOException {
         List<X509Certificate> trusted =
                 authorities.stream().map(X509Certificate.class::cast).toList();
-        return context(identity, trustManager(Optional.of(trusted)));
+        return of(Optional.of(trusted), identity);
     }
 
     /// Verifies servers as [#of] does.
@@ -74,9 +74,12 @@ public final class ClientTls {
     public static SSLContext of(
             Optional<List<X509Certificate>> authorities, Optional<Identity> identity)
             throws GeneralSecurityException, IOException {
-        return authorities.isPresent()
-                ? trusting(authorities.get(), identity)
-                : trustingAll(identity);
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(
+                identity.stream().map(IdentityKeyManager::new).toArray(KeyManager[]::new),
+                new TrustManager[] {trustManager(authorities)},
+                null);
+        return context;
     }
 
     /// Reads the `caBundle` of an object. As in Kubernetes, what is no certificate is skipped.
@@ -94,17 +97,7 @@ public final class ClientTls {
     /// A context that verifies no server.
     public static SSLContext trustingAll(Optional<Identity> identity)
             throws GeneralSecurityException, IOException {
-        return context(identity, new TrustAll());
-    }
-
-    private static SSLContext context(Optional<Identity> identity, TrustManager trust)
-            throws GeneralSecurityException {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(
-                identity.stream().map(IdentityKeyManager::new).toArray(KeyManager[]::new),
-                new TrustManager[] {trust},
-                null);
-        return context;
+        return of(Optional.empty(), identity);
     }
 
     private static final class TrustAll extends HandshakeTrustManager {

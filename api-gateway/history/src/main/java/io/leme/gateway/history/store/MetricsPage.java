@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 public record MetricsPage(String text) {
     public static final MetricsPage NONE = new MetricsPage("");
     public static final int MAX_BYTES = 32 << 20;
+    public static final String EXPIRIES = "leme_certificate_expiry_timestamp_seconds";
 
     private static final String NUMBER = "(\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)";
 
@@ -55,7 +56,7 @@ public record MetricsPage(String text) {
 
     /// The server's certificate that expires first.
     public StoreHealth.@Nullable Expiry firstExpiry() {
-        return byLabel("leme_certificate_expiry_timestamp_seconds").entrySet().stream()
+        return byLabel(EXPIRIES).entrySet().stream()
                 .min(Map.Entry.comparingByValue())
                 .map(first -> new StoreHealth.Expiry(first.getKey(), first.getValue().longValue()))
                 .orElse(null);

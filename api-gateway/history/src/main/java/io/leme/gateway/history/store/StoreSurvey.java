@@ -73,8 +73,9 @@ public final class StoreSurvey {
 
     private MemberAnswer ask(String url, Maintenance member) {
         Endpoint endpoint = member.endpoints().getFirst();
+        // Both requests open a connection, and their handshakes overlap.
+        var page = metrics.read(endpoint, PATIENCE.multipliedBy(2));
         MemberStatus status = StoreStatus.within(PATIENCE, member.statusAsync(endpoint)).join();
-        var page = metrics.read(endpoint, PATIENCE);
         var follow =
                 StoreStatus.briefly(member.followProgressAsync())
                         .exceptionally(_ -> FollowProgress.NONE);

@@ -7,14 +7,16 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.telemetry.RequestMetrics;
 import java.nio.charset.StandardCharsets;
 
-/// Serves `/metrics` and `/metrics/slis` in the text format of Prometheus.
+/// Serves `/metrics` and `/metrics/slis` in the text format of Prometheus. As in its clients, the
+/// parameter `name[]` selects metrics.
 public record MetricsHandler(RequestMetrics metrics) implements Handler {
     private static final String TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     @Override
     public Reply handle(Exchange exchange) {
+        String[] names = exchange.request().query().all("name[]").toArray(String[]::new);
         return switch (exchange.request().path()) {
-            case "/metrics" -> reply(metrics.scrape());
+            case "/metrics" -> reply(metrics.scrape(names));
             case "/metrics/slis" -> reply(metrics.scrapeProbes());
             default -> NotFoundPage.reply();
         };

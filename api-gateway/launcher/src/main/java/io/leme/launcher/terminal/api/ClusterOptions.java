@@ -9,15 +9,11 @@ import io.leme.launcher.terminal.text.Terminal;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
-import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -74,16 +70,7 @@ public record ClusterOptions(CommandLine line) {
         }
     }
 
-    /// The JDK spends 60 ms on a table at its first use of the curve P-256, which the handshake
-    /// with a gateway would wait for.
-    private static KeyPair prepareCurve() throws GeneralSecurityException {
-        KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
-        generator.initialize(256);
-        return generator.generateKeyPair();
-    }
-
     private <T> T read(Terminal terminal, Function<ClientKubeconfig, T> reader) {
-        Thread.ofPlatform().daemon().start(new FutureTask<>(ClusterOptions::prepareCurve));
         try {
             return reader.apply(ClientKubeconfig.read(files(terminal), line.text("--context")));
         } catch (ConfigFileException unusable) {

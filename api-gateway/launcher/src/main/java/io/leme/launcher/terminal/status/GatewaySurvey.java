@@ -13,7 +13,7 @@ import io.leme.launcher.terminal.status.StatusReport.Backups;
 import io.leme.launcher.terminal.status.StatusReport.GatewayHealth;
 import io.leme.launcher.terminal.status.StatusReport.GatewayState;
 import io.leme.launcher.terminal.status.StatusReport.Trouble;
-import io.leme.machinery.codec.JsonText;
+import io.leme.machinery.codec.syntax.JsonParsers;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.http.HttpResponse;
@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -169,7 +170,7 @@ final class GatewaySurvey {
 
     private CompletableFuture<GatewayHealth> health(String url, String machine) {
         var ready = get(url, "/readyz");
-        var metrics = get(url, "/metrics");
+        var metrics = get(url, "/metrics?name%5B%5D=" + MetricsPage.EXPIRIES);
         return CompletableFuture.allOf(ready, metrics)
                 .handle((_, _) -> {
                     boolean isReady = body(ready).isPresent();
@@ -223,13 +224,12 @@ final class GatewaySurvey {
                 : Optional.empty();
     }
 
+    /// Avoids Jackson's mapper, whose start takes 12 ms.
     private static Optional<JsonNode> document(CompletableFuture<HttpResponse<String>> call) {
-        Optional<String> text = body(call);
+        byte[] text = body(call).orElse("null").getBytes(StandardCharsets.UTF_8);
         try {
-            return text.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            JsonText.parseStored(text.get().getBytes(StandardCharsets.UTF_8)));
+            return Optional.of(new JsonParsers().read(text, Set.of()).tree())
+                    .filter(JsonNode::isObject);
         } catch (IOException _) {
             return Optional.empty();
         }

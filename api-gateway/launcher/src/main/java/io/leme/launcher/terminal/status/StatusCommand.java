@@ -2,6 +2,7 @@ package io.leme.launcher.terminal.status;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.leme.common.cli.CommandLine;
 import io.leme.gateway.history.store.MetricsReader;
@@ -15,10 +16,12 @@ import io.leme.launcher.terminal.status.StatusReport.Trouble;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.launcher.terminal.top.EndpointOptions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /// `leme status`. It asks the members itself if it has credentials for them, and otherwise has the
 /// gateway ask them.
@@ -94,18 +97,14 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
         try (MetricsReader metrics = endpoints.metrics(terminal)) {
             StoreSurvey members = survey(endpoints, metrics);
             if (!Files.exists(up.data().kubeconfig())) {
+                List<StoreHealth> stores = List.of(members.health(STORE));
                 var unstarted =
                         new Trouble(
                                 "The gateway has not started yet.",
                                 "It starts when 'leme up' runs and the store has a quorum.",
                                 StatusAlert.GATEWAY_DOWN.rule);
-                return diagnose(
-                        new StatusReport(
-                                List.of(members.health(STORE)),
-                                List.of(),
-                                null,
-                                List.of(unstarted)),
-                        remedies);
+                var facts = new StatusReport(stores, List.of(), null, List.of(unstarted));
+                return diagnose(facts, remedies);
             }
             try (ClusterConnection api = cluster.connect(terminal)) {
                 var gateways = new GatewaySurvey(api);
@@ -115,25 +114,24 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
     }
 
     private StatusReport ofGateway(ClusterOptions cluster) {
+        // Jackson inspects the classes for 50 ms, in which the gateway can be asked.
+        var reader = CompletableFuture.supplyAsync(StatusCommand::storesReader);
         try (ClusterConnection api = cluster.connect(terminal)) {
             var gateways = new GatewaySurvey(api);
-            return diagnose(
-                    gateways.reportWith(
-                            gateways.stores().map(StatusCommand::parse).orElse(List.of())),
-                    new Remedies(gateways.setup(), ANY_DIRECTORY));
+            Optional<JsonNode> survey = gateways.stores();
+            StoreHealth[] stores =
+                    survey.isEmpty() ? new StoreHealth[0] : reader.join().readValue(survey.get());
+            var remedies = new Remedies(gateways.setup(), ANY_DIRECTORY);
+            return diagnose(gateways.reportWith(List.of(stores)), remedies);
+        } catch (IOException _) {
+            throw new TerminalFailure("the gateway's report has an unknown form");
         }
     }
 
-    private static List<StoreHealth> parse(JsonNode stores) {
-        try {
-            return List.of(
-                    JsonMapper.builder()
-                            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-                            .build()
-                            .convertValue(stores, StoreHealth[].class));
-        } catch (IllegalArgumentException _) {
-            throw new TerminalFailure("the gateway's report has an unknown form");
-        }
+    private static ObjectReader storesReader() {
+        return new JsonMapper()
+                .readerFor(StoreHealth[].class)
+                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
     private StoreSurvey survey(EndpointOptions endpoints, MetricsReader metrics) {

@@ -15,9 +15,12 @@ import io.leme.launcher.terminal.api.GatewayKeys;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.api.UpAddresses;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -166,10 +169,25 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
     }
 
     private Optional<TlsMaterial> tls(Terminal terminal) {
-        Optional<Path> trusted = file("--cacert", terminal);
+        Optional<TlsMaterial> trusted = file("--cacert", terminal).map(this::trusting);
+        TlsMaterial anonymous = trusted.orElseGet(TlsMaterial::platform);
         return identity(terminal)
-                .map(own -> new TlsMaterial(trusted.orElse(null), own.certificate(), own.key()))
-                .or(() -> trusted.map(TlsMaterial::trusting));
+                .map(own -> anonymous.withIdentity(own.certificate(), own.key()))
+                .or(() -> trusted);
+    }
+
+    /// The JDK's verifier reads all of the platform's CAs, which takes 20 ms. Only a store that is
+    /// not of `leme up` may need its laxer rules.
+    private TlsMaterial trusting(Path authorities) {
+        if (up.isEmpty()) {
+            return TlsMaterial.trusting(authorities);
+        }
+        try {
+            var verifier = ClientTls.trustManager(Optional.of(authorities), InstantSource.system());
+            return new TlsMaterial(null, null, null, verifier);
+        } catch (PkiException unusable) {
+            throw new TerminalFailure(String.valueOf(unusable.getMessage()));
+        }
     }
 
     private Optional<Path> file(String flag, Terminal terminal) {
