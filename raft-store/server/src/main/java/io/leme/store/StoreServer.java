@@ -334,6 +334,8 @@ public final class StoreServer implements AutoCloseable {
                         || state.auth().hasUsers()
                         || state.follow().state().isFollower());
         node.leadership().addListener(new LeaderLog());
+        // Leases expire on time, also while nothing is written.
+        tasks.paceBy(usual -> stored.leases.clock().size() > 0 ? usual : node.period(usual));
         stored.leases.start(proposals, node.leadership(), tasks);
         // These count events, so they can't wait for the other metrics.
         storeMetrics.consensus(node.leadership(), proposals);
@@ -441,6 +443,7 @@ public final class StoreServer implements AutoCloseable {
                                         threads.timers)));
         node.leadership().addListener(proposals);
         node.onSync(proposals::synced);
+        tasks.schedule(GroupCommit.TIMEOUT_CHECK, proposals::expire);
 
         events.join(proposals);
         return proposals;

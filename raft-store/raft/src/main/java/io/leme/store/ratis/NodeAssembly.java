@@ -49,6 +49,7 @@ import io.leme.store.ratis.peer.RatisPeerCalls;
 import io.leme.store.ratis.read.AppliedIndex;
 import io.leme.store.ratis.read.RatisReadIndex;
 import io.leme.store.ratis.replication.LineageGuard;
+import io.leme.store.ratis.replication.StickySignal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,8 +59,6 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -93,12 +92,14 @@ final class NodeAssembly {
     final StartupReplay replay;
     final StateMachineBridge bridge;
     final HealthMonitor health;
+    final IdlePace pace;
     final List<LongConsumer> syncRecorders = new CopyOnWriteArrayList<>();
 
     volatile BooleanSupplier needsCommitsAtOnce = () -> true;
 
     private final RatisSettings settings;
     private final RaftThreads threads;
+    private final Supervisor supervisor;
     private final Ticker ticker;
     private final RaftClock clock;
     private final ElectionTimeout timeout;
@@ -144,15 +145,15 @@ final class NodeAssembly {
         marker = AppliedMarker.open(settings.directory());
         replay = new StartupReplay(marker, threads.completions());
         var lineage = new LineageGuard(state::lineage, replay::isDone);
-        var supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
+        supervisor = new Supervisor("raft-" + Long.toHexString(settings.self()), halt);
         var eviction = new SegmentEviction(settings.segments(), ticker);
         var directory = new DirectorySync(settings, marker, supervisor, eviction::start);
 
         checkpoints = new CheckpointFetch(channels, settings.incoming(), ticker);
         copies = new CheckpointSender(state, settings.outgoing(), threads.slow(), ticker);
         service.serveCheckpoints(copies);
-        bridge = newBridge(state, supervisor, directory, retention);
-        server = newServer(retention, supervisor, lineage);
+        bridge = newBridge(state, directory, retention);
+        server = newServer(retention, lineage);
         bridge.connect(server.division(), checkpoints);
         voter = new RatisVoter(history, server.division());
         membership = new RatisMembership(server, bridge, channels, observer, threads.completions());
@@ -175,6 +176,7 @@ final class NodeAssembly {
         log = newLog();
         quorum = new QuorumWatchdog(server.division(), observer, clock, timeout);
         scheduling = new SchedulingDelay(tickLength(), ticker.nanos());
+        pace = new IdlePace(ticker, applied::index, this::isAtRest);
         health = newHealthMonitor(electionTimeout, electionTicker);
         health.watchLineage(() -> lineage.hasDiverged(server.division().getInfo().isLeader()));
         sickLeader = new SickLeader(leadership, health::verdict, quorum, clock, timeout);
@@ -203,8 +205,7 @@ final class NodeAssembly {
                 electionTimeout, exchange, syncs, applied::index, scheduling, electionTicker);
     }
 
-    private RatisServer newServer(Retention retention, Supervisor supervisor, LineageGuard lineage)
-            throws IOException {
+    private RatisServer newServer(Retention retention, LineageGuard lineage) throws IOException {
         return RatisServer.build(
                 settings,
                 RatisProperties.of(
@@ -216,10 +217,7 @@ final class NodeAssembly {
     }
 
     private StateMachineBridge newBridge(
-            ReplicatedState state,
-            Supervisor supervisor,
-            DirectorySync directory,
-            Retention retention) {
+            ReplicatedState state, DirectorySync directory, Retention retention) {
         return new StateMachineBridge(
                 state, supervisor, directory, new LogEvents(), threads.slow(), retention, copies);
     }
@@ -279,6 +277,13 @@ final class NodeAssembly {
         return health.isHealthy(member);
     }
 
+    private boolean isAtRest() {
+        return memberCount() == 1
+                && leadership.isLeader()
+                && health.isCalm()
+                && server.division().getRaftLog().getLastCommittedIndex() <= applied.index();
+    }
+
     private int memberCount() {
         RaftConfiguration configuration = server.division().getRaftConf();
         return configuration.getCurrentPeers().size()
@@ -303,17 +308,17 @@ final class NodeAssembly {
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
         server.installElectionTimers(clock, timeout, voter, this::mayStand);
-        server.start(observer, marker, ticker);
+        server.start(observer, marker, new StickySignal("apply", ticker, pace::period));
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         service.serve(
                 RepairSource.KIND, call -> RepairSource.answer(call, readIndex, server.division()));
-        every(tickLength(), threads.ticks(), this::checkLeadership);
-        every(tickLength(), threads.timer(), this::checkCallers);
+        supervisor.every(this::nextTick, threads.ticks(), this::checkLeadership);
+        supervisor.every(() -> pace.period(tickLength()), threads.timer(), this::checkCallers);
         List<Executor> watched = List.of(threads.ticks(), threads.timer(), this::afterReading);
         health.watch(Stalls.of(server.division(), applied::index, watched, threads.completions()));
         health.onVerdict(sickLeader::judged);
-        every(health.round(), threads.health(), health::check);
+        supervisor.every(() -> pace.period(health.round()), threads.health(), health::check);
     }
 
     /// The reverse of [#start]. The leadership is transferred while everything still runs.
@@ -335,6 +340,12 @@ final class NodeAssembly {
     private Duration tickLength() {
         long millis = settings.timing().electionMillis() / TICKS_PER_ELECTION_TIMEOUT;
         return Duration.ofMillis(Math.clamp(millis, 1, MAX_TICK_MILLIS));
+    }
+
+    private Duration nextTick() {
+        Duration pause = pace.period(tickLength());
+        scheduling.expect(pause);
+        return pause;
     }
 
     private void checkLeadership() {
@@ -359,25 +370,6 @@ final class NodeAssembly {
         if (copies.check(membership::acknowledged)) {
             server.purge();
         }
-    }
-
-    /// With a delay and not at a rate, because checks that were missed in a pause need not be made
-    /// up for.
-    private void every(Duration period, ScheduledExecutorService thread, Runnable task) {
-        var _ =
-                thread.scheduleWithFixedDelay(
-                        () -> {
-                            try {
-                                if (!server.isClosing()) {
-                                    task.run();
-                                }
-                            } catch (RuntimeException e) {
-                                LOG.error("a periodic task of the log failed", e);
-                            }
-                        },
-                        period.toMillis(),
-                        period.toMillis(),
-                        TimeUnit.MILLISECONDS);
     }
 
     private final class LogEvents implements StateMachineBridge.Events {

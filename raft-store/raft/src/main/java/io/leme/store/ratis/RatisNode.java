@@ -175,6 +175,11 @@ public final class RatisNode implements AutoCloseable {
         return assembly.channels.traffic();
     }
 
+    /// As [IdlePace#period].
+    public Duration period(Duration usual) {
+        return assembly.pace.period(usual);
+    }
+
     public Health health() {
         return assembly.health;
     }

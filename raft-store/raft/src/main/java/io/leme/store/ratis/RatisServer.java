@@ -1,6 +1,5 @@
 package io.leme.store.ratis;
 
-import io.leme.store.base.Ticker;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.consensus.Voter;
 import io.leme.store.ratis.config.PeerIds;
@@ -153,7 +152,8 @@ final class RatisServer implements AutoCloseable {
                 mayStand);
     }
 
-    void start(FollowerObserver observer, AppliedMarker marker, Ticker ticker) throws IOException {
+    void start(FollowerObserver observer, AppliedMarker marker, StickySignal applySignal)
+            throws IOException {
         try {
             InlineReplyExecutor.install(division);
             ClientCaches.disable(division);
@@ -162,7 +162,7 @@ final class RatisServer implements AutoCloseable {
             TransferControl.disableTimeouts(division);
             server.start();
             started = true;
-            ApplyThread.waitWith(division, new StickySignal("apply", ticker));
+            ApplyThread.waitWith(division, applySignal);
             FlushListener.install(division, marker::synced, () -> observer.flushed(division));
             LogWorkerShutdown.install(division);
             port.open();
@@ -192,10 +192,6 @@ final class RatisServer implements AutoCloseable {
 
     LearnerTimeout learnerTimeout() {
         return learnerTimeout;
-    }
-
-    boolean isClosing() {
-        return supervisor.isClosing();
     }
 
     /// Deletes the entries from the log that the state machine no longer needs. Ratis does so after

@@ -1,13 +1,21 @@
 package io.leme.store.ratis;
 
 import io.leme.store.consensus.FatalErrorHandler;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Halts this member when Ratis has failed: after an error Ratis closes the log or the server, and
 /// the process stays alive without serving anything.
 ///
 /// Test: `SupervisorTest`.
 final class Supervisor extends ThreadGroup {
+    private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
     private final FatalErrorHandler halt;
     private final CompletableFuture<Void> removed = new CompletableFuture<>();
     private volatile boolean expectsRemoval;
@@ -42,6 +50,24 @@ final class Supervisor extends ThreadGroup {
             fail(what, e);
             throw e;
         }
+    }
+
+    /// Repeats a task until the log closes. Each pause begins when the task ends, because checks
+    /// that were missed need not be made up for.
+    void every(Supplier<Duration> pause, ScheduledExecutorService thread, Runnable task) {
+        Runnable run =
+                () -> {
+                    if (closing) {
+                        return;
+                    }
+                    try {
+                        task.run();
+                    } catch (RuntimeException e) {
+                        LOG.error("a periodic task of the log failed", e);
+                    }
+                    every(pause, thread, task);
+                };
+        var _ = thread.schedule(run, pause.get().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /// Ends the member in any case.

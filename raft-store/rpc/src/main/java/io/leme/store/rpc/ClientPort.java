@@ -4,7 +4,6 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
 import io.leme.common.process.ProcessMetric;
-import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.BytePool;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.config.InvalidSettingsException;
@@ -53,7 +52,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// Handlers run on the event loops themselves, without a hop to an executor; that is why none of
 /// them may block.
 public final class ClientPort implements AutoCloseable {
-    private static final Duration STREAM_CHECK_INTERVAL = Duration.ofMillis(200);
+    public static final Duration STREAM_CHECK_INTERVAL = Duration.ofMillis(200);
 
     /// The memory for all requests to the metrics URLs, which need no bodies. It is separate from
     /// that of clients, because these URLs are often unauthenticated.
@@ -162,13 +161,13 @@ public final class ClientPort implements AutoCloseable {
             port.close();
             throw failure;
         }
-        AlignedTimer.repeat(
-                environment.timers(),
-                environment.ticker(),
-                STREAM_CHECK_INTERVAL,
-                port.streams::check);
         environment.health().onVerdict(port.newDrain());
         return port;
+    }
+
+    /// Ends the streams that may not go on. Has to be called every [#STREAM_CHECK_INTERVAL].
+    public void checkStreams() {
+        streams.check();
     }
 
     private ClientDrain newDrain() {

@@ -51,6 +51,7 @@ public record MemberDisks(Path log, List<Volume> volumes) {
         quota.checkDiskWith(monitor::run);
         node.health().watchSpace(monitor::space);
         var tasks = new PeriodicTasks(threads.disks);
+        tasks.paceBy(node::period);
         tasks.submit(monitor::run);
         tasks.schedule(CHECK, monitor::run);
         return tasks;

@@ -112,6 +112,7 @@ public final class MemberPorts {
             PeriodicTasks tasks,
             CompletableFuture<Void> published,
             FormatUpgrade upgrade) {
+        tasks.schedule(ClientPort.STREAM_CHECK_INTERVAL, clientPort()::checkStreams);
         ClusterSettings cluster = settings.cluster();
         CatchUpWait wait =
                 new CatchUpWait(

@@ -1,7 +1,5 @@
 package io.leme.store.server;
 
-import io.leme.store.base.AlignedTimer;
-import io.leme.store.base.Ticker;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,24 +16,47 @@ import org.slf4j.LoggerFactory;
 public final class PeriodicTasks implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicTasks.class);
 
+    private static final Duration STEP = Duration.ofMillis(100);
+
     private final ScheduledExecutorService timers;
     private final Map<Duration, List<Runnable>> byPeriod = new ConcurrentHashMap<>();
+    private volatile UnaryOperator<Duration> pace = UnaryOperator.identity();
     private volatile boolean closed;
 
     public PeriodicTasks(ScheduledExecutorService timers) {
         this.timers = timers;
     }
 
-    /// Runs `task` again and again, about once in `period`. Tasks that are due run together, so
-    /// that they wake the thread once.
+    /// From now on `actual` turns each usual period into the time until the next run.
+    public void paceBy(UnaryOperator<Duration> actual) {
+        pace = actual;
+    }
+
+    /// Runs `task` again and again, about once in `period`. Missed runs are not made up for.
     public void schedule(Duration period, Runnable task) {
         byPeriod.computeIfAbsent(period, this::start).add(task);
     }
 
     private List<Runnable> start(Duration period) {
         List<Runnable> tasks = new CopyOnWriteArrayList<>();
-        AlignedTimer.repeat(timers, Ticker.SYSTEM, period, () -> tasks.forEach(this::run));
+        repeat(period, tasks);
         return tasks;
+    }
+
+    private void repeat(Duration period, List<Runnable> tasks) {
+        submitAfter(
+                pause(System.nanoTime(), pace.apply(period)),
+                () -> {
+                    tasks.forEach(this::run);
+                    repeat(period, tasks);
+                });
+    }
+
+    /// Ends each pause at a multiple of [#STEP], so that all tasks that are due wake the thread
+    /// once.
+    static Duration pause(long nowNanos, Duration period) {
+        long nanos = period.toNanos();
+        return period.minusNanos(Math.floorMod(nowNanos + nanos, Math.min(nanos, STEP.toNanos())));
     }
 
     /// Runs `task` once, as soon as possible. While the member closes it is dropped.

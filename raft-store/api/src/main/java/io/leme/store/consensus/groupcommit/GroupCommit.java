@@ -1,6 +1,5 @@
 package io.leme.store.consensus.groupcommit;
 
-import io.leme.store.base.AlignedTimer;
 import io.leme.store.base.DelayedExecutor;
 import io.leme.store.base.Ticker;
 import io.leme.store.command.Command;
@@ -44,8 +43,9 @@ import org.jspecify.annotations.Nullable;
 /// not held while an entry is encoded or submitted, or a caller answered. Callers are answered on
 /// [CompletionExecutors].
 public final class GroupCommit implements AuthoredProposer, LeaderView.Listener, AutoCloseable {
+    public static final Duration TIMEOUT_CHECK = Duration.ofMillis(100);
+
     private static final Duration RESUBMIT_DELAY = Duration.ofMillis(20);
-    private static final Duration TIMEOUT_CHECK = Duration.ofMillis(100);
 
     /// A connection is forgotten, with its apply time, after one or two such periods without a
     /// write.
@@ -101,8 +101,6 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
                         limits.maxBatchBytes(),
                         this::sendDue);
         this.pending = new PendingProposals(firstSequence, scheduler, limits);
-
-        AlignedTimer.repeat(environment.timers(), ticker, TIMEOUT_CHECK, this::expire);
     }
 
     @Override
@@ -378,8 +376,8 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
         }
     }
 
-    /// Fails commands whose time is up.
-    void expire() {
+    /// Fails commands whose time is up. Has to be called every [#TIMEOUT_CHECK].
+    public void expire() {
         List<Runnable> failures = new ArrayList<>();
         long now = ticker.nanos();
         lock.lock();

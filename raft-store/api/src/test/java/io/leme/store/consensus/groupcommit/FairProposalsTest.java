@@ -134,7 +134,7 @@ class FairProposalsTest {
         flood(LARGE, 2);
         CompletableFuture<Result> last = propose(LARGE, heavy);
         applyNext(6500);
-        pass(Duration.ZERO);
+        proposals.expire();
 
         assertThat(errorOf(last)).isEqualTo(StoreError.TOO_MANY_REQUESTS);
         applyNext(1);

@@ -50,6 +50,7 @@ public final class HealthMonitor implements Health {
     private volatile Verdict verdict = Verdict.ALONE;
     private final CompletableFuture<Void> spared = new CompletableFuture<>();
     private volatile boolean damaged;
+    private volatile boolean hasStall;
     private volatile Map<Link, Integer> failedRounds = Map.of();
     private long readFailuresBefore;
     private long checkedNanos;
@@ -72,7 +73,7 @@ public final class HealthMonitor implements Health {
         checkedNanos = electionTicker.nanos();
     }
 
-    /// The time between two calls of [#check].
+    /// The usual time between two calls of [#check].
     public Duration round() {
         return round;
     }
@@ -127,6 +128,11 @@ public final class HealthMonitor implements Health {
         return exchange.lastReport(member).filter(HealthReport::isFit).isPresent();
     }
 
+    /// Whether the last round found neither a sickness nor a stall that may become one.
+    public boolean isCalm() {
+        return !hasStall && verdict.sick().isEmpty();
+    }
+
     /// Runs one round.
     public void check() {
         long now = electionTicker.nanos();
@@ -135,6 +141,7 @@ public final class HealthMonitor implements Health {
         }
         checkedNanos = now;
         Vitals own = measure();
+        hasStall = !own.stalled().isEmpty();
         PeerView view = exchange.view(round);
         failedRounds =
                 view.brokenLinks()

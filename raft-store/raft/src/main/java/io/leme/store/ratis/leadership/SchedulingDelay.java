@@ -18,8 +18,8 @@ public final class SchedulingDelay {
     /// processors.
     private static final Duration HARMLESS = Duration.ofMillis(10);
 
-    private final long tickNanos;
     private final long[] lateNanos = new long[TICKS];
+    private long tickNanos;
     private int next;
     private long tickedNanos;
     private boolean ticked;
@@ -35,6 +35,11 @@ public final class SchedulingDelay {
     /// garbage collection of 50 ms stops a process for over a second.
     public static double patience(long delayNanos) {
         return Math.clamp((double) delayNanos / HARMLESS.toNanos(), 1, ElectionTimeout.MAX_FACTOR);
+    }
+
+    /// Sets the intended time until the next tick.
+    public void expect(Duration tick) {
+        tickNanos = tick.toNanos();
     }
 
     public void tick(long nowNanos) {

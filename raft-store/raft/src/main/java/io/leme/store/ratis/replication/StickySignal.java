@@ -1,9 +1,11 @@
 package io.leme.store.ratis.replication;
 
 import io.leme.store.base.Ticker;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.util.AwaitForSignal;
 import org.jspecify.annotations.Nullable;
 
@@ -17,13 +19,20 @@ import org.jspecify.annotations.Nullable;
 /// Threads: any signals, one waits.
 public final class StickySignal extends AwaitForSignal {
     private final Ticker ticker;
+    private final UnaryOperator<Duration> pace;
     private final AtomicBoolean signaled = new AtomicBoolean();
     private volatile @Nullable Thread waiting;
 
     /// @param name of the waiting object
     public StickySignal(Object name, Ticker ticker) {
+        this(name, ticker, UnaryOperator.identity());
+    }
+
+    /// @param pace may lengthen a timeout when it is reached
+    public StickySignal(Object name, Ticker ticker, UnaryOperator<Duration> pace) {
         super(name);
         this.ticker = ticker;
+        this.pace = pace;
     }
 
     @Override
@@ -47,7 +56,13 @@ public final class StickySignal extends AwaitForSignal {
         if (time <= 0) {
             return signaled.getAndSet(false);
         }
-        long until = ticker.nanos() + unit.toNanos(time);
+        long nanos = unit.toNanos(time);
+        return awaitNanos(nanos)
+                || awaitNanos(pace.apply(Duration.ofNanos(nanos)).toNanos() - nanos);
+    }
+
+    private boolean awaitNanos(long nanos) throws InterruptedException {
+        long until = ticker.nanos() + nanos;
         waiting = Thread.currentThread();
         try {
             while (!signaled.getAndSet(false)) {

@@ -31,6 +31,13 @@ class SchedulingDelayTest {
     }
 
     @Test
+    void theSlowTicksOfAnIdleMemberAreNotLate() {
+        delay.expect(Duration.ofSeconds(1));
+
+        assertThat(timeoutAfter(20, 1_000)).hasSeconds(1);
+    }
+
+    @Test
     void aLongPauseIsLoggedButASlowStartIsNot() {
         var logger = (Logger) LoggerFactory.getLogger(SchedulingDelay.class);
         var log = new ListAppender<ILoggingEvent>();
