@@ -22,23 +22,23 @@ record ManualCommand(CommandLine line) implements BenchCommand {
     enum Table {
         LATENCY(
                 BESIDE_ETCD
-                        + "--warm-up 110 --warm-up-of etcd=5 --scenarios open:2:100:3000,"
+                        + "--warm-up 70 --warm-up-of etcd=5 --scenarios open:2:100:3000,"
                         + "open:2:1000:3000,open:10:500:3000,open:40:500:3000,open:2:200:30000,"
                         + "closed:0:6:1000,closed:2:6:1000,closed:2:24:1000"),
         SATURATION(
                 BESIDE_ETCD
-                        + "--warm-up 80 --warm-up-of etcd=10 --scenarios "
+                        + "--warm-up 40 --warm-up-of etcd=5 --scenarios "
                         + "put:3:256,watch:3:8:1000,watch-in-turn:3:8:1000"),
         KEYS(
                 COMPARE
-                        + "--contenders gateway,etcd --rounds 5 --warm-up 110 --warm-up-of etcd=10 "
+                        + "--contenders gateway,etcd --warm-up 60 --warm-up-of etcd=5 "
                         + "--scenarios put:3:256,rest-put:3:256,watch:3:8:1000"),
         FAILOVER(
                 "verify matrix --faults kill --victims leader",
                 "verify matrix --faults kill --victims leader --etcd ETCD"),
         NEIGHBOURS(
                 "compare --etcd etcd=ETCD --contenders leme,etcd --duration 8 --ramp 1 "
-                        + "--warm-up 90 --warm-up-of etcd=10 --scenarios beside"),
+                        + "--rounds 1 --warm-up 60 --warm-up-of etcd=5 --scenarios beside"),
         STAGES("stages"),
         SERIAL_THREADS("cost"),
         STANDBY(
@@ -46,9 +46,9 @@ record ManualCommand(CommandLine line) implements BenchCommand {
                 "follow --etcd ETCD --duration 20s --warm-up 15s --fill-mib 1400 "
                         + "--compaction-interval 5m --delete-keys 200000"),
         GATEWAY(
-                "gateway --server up APISERVER --scenarios patch,apply --warm-up 45" + SHORT_ROUNDS,
-                "gateway --server up APISERVER --scenarios first-small --idle 120 --rounds 1"),
-        CONTROL_PLANE("control-plane --warm-up 110s --duration 15s"),
+                "gateway --server up APISERVER --scenarios patch,apply --warm-up 30" + SHORT_ROUNDS,
+                "gateway --server up APISERVER --scenarios first-small --idle 60 --rounds 1"),
+        CONTROL_PLANE("control-plane --rounds 1 --warm-up 60s --duration 15s"),
         HISTORY("history");
 
         private final String lines;
