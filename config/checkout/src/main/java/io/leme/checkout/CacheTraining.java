@@ -197,9 +197,9 @@ final class CacheTraining implements AutoCloseable {
         startServer(QUICK, store + " --listen-peer-urls http://127.0.0.1:" + ports.get(4));
         String commands =
                 """
+                kv put a b --endpoints STORE
                 get a --endpoints STORE
                 status --endpoints STORE
-                kv put a b --data-dir data
                 kv get a --data-dir data
                 status --data-dir data
                 get namespaces --data-dir data
@@ -209,7 +209,7 @@ final class CacheTraining implements AutoCloseable {
         Files.writeString(directory.resolve("options"), "-Dleme.training=\"" + escaped + '"');
         return awaitLine(0, "Leme is ready")
                 && awaitLine(1, "ready to serve client requests")
-                && runClient("@options" + RECORD, "kv put a b --endpoints " + url);
+                && runClient("@options" + RECORD, "kv put a b --data-dir data");
     }
 
     /// The server ends with its input, and so also if this process is killed.

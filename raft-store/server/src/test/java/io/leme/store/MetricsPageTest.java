@@ -47,6 +47,13 @@ class MetricsPageTest {
     }
 
     @Test
+    void prefixesSelectMetricsWithTheirComments() throws Exception {
+        assertThat(store.get("/metrics?prefix=leme_build&prefix=etcd_server_has_").lines())
+                .contains("# TYPE leme_build_info gauge", "etcd_server_has_leader 1.0")
+                .hasSize(6);
+    }
+
+    @Test
     void everyNameOfEtcdsIsThereOrListedAsAbsent() throws Exception {
         Set<String> present = MetricNames.on(page());
         List<Pattern> absent = MetricNames.absent();

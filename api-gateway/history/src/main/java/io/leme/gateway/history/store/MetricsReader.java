@@ -24,6 +24,11 @@ import javax.net.ssl.SSLParameters;
 
 /// Reads `/metrics` at the client ports of members.
 public final class MetricsReader implements AutoCloseable {
+    /// Selects what is used, because a new JVM takes long to decrypt and search the whole page.
+    /// etcd and earlier releases ignore the parameters.
+    private static final String PATH =
+            "/metrics?prefix=leme_&prefix=etcd_disk_wal_fsync&prefix=etcd_server_quota";
+
     private final Map<Boolean, HttpClient> clientsByTls = new ConcurrentHashMap<>();
     private final boolean hasTlsFiles;
 
@@ -70,9 +75,7 @@ public final class MetricsReader implements AutoCloseable {
         }
         URI url =
                 URI.create(
-                        (usesTls(endpoint) ? "https://" : "http://")
-                                + endpoint.authority()
-                                + "/metrics");
+                        (usesTls(endpoint) ? "https://" : "http://") + endpoint.authority() + PATH);
         HttpClient http =
                 clientsByTls.computeIfAbsent(usesTls(endpoint), tls -> builder(tls).build());
         return StoreStatus.within(

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// The HTTP endpoints of the client port that are not gRPC: health, version, variables and metrics
@@ -119,7 +120,8 @@ public final class HttpEndpoints {
             case "/debug/vars" ->
                     scrapes.submit(this::variables).exceptionally(HttpEndpoints::failed);
             case "/metrics" ->
-                    scrapes.submit(this::metricsPage).exceptionally(HttpEndpoints::failed);
+                    scrapes.submit(() -> metricsPage(request.parameters().get("prefix")))
+                            .exceptionally(HttpEndpoints::failed);
             default -> probe(path, request.parameters());
         };
     }
@@ -210,8 +212,20 @@ public final class HttpEndpoints {
         return TextReply.text(OK, verbose ? details + "ok\n" : "ok\n");
     }
 
-    private TextReply metricsPage() {
-        return new TextReply(OK, "text/plain; version=0.0.4; charset=utf-8", metrics.get());
+    /// @param prefixes of the names of the wanted metrics; null for all
+    private TextReply metricsPage(@Nullable List<String> prefixes) {
+        String page = metrics.get();
+        if (prefixes != null) {
+            page =
+                    page.lines()
+                            .filter(line -> prefixes.stream().anyMatch(fromName(line)::startsWith))
+                            .collect(Collectors.joining("\n", "", "\n"));
+        }
+        return new TextReply(OK, "text/plain; version=0.0.4; charset=utf-8", page);
+    }
+
+    private static String fromName(String line) {
+        return line.startsWith("# ") ? line.substring("# HELP ".length()) : line;
     }
 
     /// etcd's own variables. Those of Go are left out: its memory, and the command line, which may
