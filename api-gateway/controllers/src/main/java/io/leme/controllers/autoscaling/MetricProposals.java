@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.view.PodPhase;
 import java.time.Instant;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /// Computes the number of replicas that each metric of an autoscaler asks for. `Object` and
 /// `External` metrics have one value for all pods, even if there is no pod.
@@ -285,10 +285,7 @@ record MetricProposals(
         text.append("},MatchExpressions:[]LabelSelectorRequirement{");
         for (JsonNode each : selector.path("matchExpressions")) {
             String values =
-                    each.path("values")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .collect(Collectors.joining(" "));
+                    String.join(" ", TextList.of(each.path("values")));
             text.append(
                     "LabelSelectorRequirement{Key:%s,Operator:%s,Values:[%s],},"
                             .formatted(

@@ -71,9 +71,7 @@ record ExpectedScale(List<Informer> workloads, ApiClient client) {
                 return scale;
             }
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND);
             if (!failure.status().details().name().equals(owner.name())) {
                 throw notFound(
                         new GroupResource(kind.group(), kind.resource())

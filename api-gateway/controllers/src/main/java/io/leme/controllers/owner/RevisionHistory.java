@@ -138,7 +138,7 @@ public final class RevisionHistory {
         if (set.metadata().has("annotations")) {
             metadata.set("annotations", set.metadata().get("annotations"));
         }
-        metadata.putArray("ownerReferences").add(set.reference().asController());
+        set.reference().control(revision);
         return revision.<ObjectNode>set("data", data).put("revision", number);
     }
 

@@ -51,7 +51,6 @@ public final class AttachDetachController {
     /// How long a node that has failed or is gone gets to unmount a volume, as in Kubernetes.
     private static final Duration UNMOUNT_WAIT = Duration.ofMinutes(6);
 
-    private static final ObjectIndex BY_NODE = new ObjectIndex(each -> List.of(nodeOf(each)));
     private static final ObjectIndex BY_UNIQUE_NAME =
             ObjectIndex.where(AttachDetachController::isCsi, AttachDetachController::uniqueName);
 
@@ -161,7 +160,7 @@ public final class AttachDetachController {
 
     private void sync(NamespacedName key) {
         Optional<KubeObject> node = nodes.get(key);
-        List<KubeObject> present = attachments.indexed(BY_NODE, key.name());
+        List<KubeObject> present = attachments.indexed(ObjectIndex.NODE_NAME, key.name());
         NodeHistory history = Informer.ignoringUnreadable(() -> observe(key.name(), present));
         if (node.isPresent() && node.get().annotation(MANAGED).isEmpty()) {
             return;

@@ -71,11 +71,6 @@ final class VolumeMatch {
     }
 
     static boolean sameVolumeMode(KubeObject volume, KubeObject claim) {
-        return volumeMode(volume).equals(volumeMode(claim));
-    }
-
-    /// Objects that an old Kubernetes stored have no mode.
-    private static String volumeMode(KubeObject object) {
-        return object.spec().path("volumeMode").asText("Filesystem");
+        return volume.asVolume().volumeMode().equals(claim.asClaim().volumeMode());
     }
 }

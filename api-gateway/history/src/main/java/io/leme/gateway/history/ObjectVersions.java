@@ -17,6 +17,7 @@ import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.view.ApiEnum;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -39,16 +40,10 @@ record ObjectVersions(
         @Nullable ObjectNode after,
         boolean readable) {
     /// What has happened to the object.
-    enum Type {
-        ADDED("Added"),
-        MODIFIED("Modified"),
-        DELETED("Deleted");
-
-        private final String text;
-
-        Type(String text) {
-            this.text = text;
-        }
+    enum Type implements ApiEnum {
+        ADDED,
+        MODIFIED,
+        DELETED
     }
 
     /// The versions of a change in the store.
@@ -160,7 +155,7 @@ record ObjectVersions(
 
     /// Sets the fields `type`, `object` and `unreadable`.
     void describe(HistorySources sources, ObjectNode json) {
-        json.put("type", type.text);
+        json.put("type", type.text());
         ObjectNode reference = json.putObject("object");
         latest().map(GroupVersionKind::of)
                 .or(() -> servedKind(sources))

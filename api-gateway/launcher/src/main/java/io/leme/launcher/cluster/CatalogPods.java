@@ -46,9 +46,7 @@ record CatalogPods(Supplier<ResourceCatalog> catalog) implements SimulatedPods {
                             patch,
                             WriteOptions.DEFAULT);
         } catch (ApiException failure) {
-            if (!failure.is(StatusReason.NOT_FOUND)) {
-                throw failure;
-            }
+            failure.throwUnless(StatusReason.NOT_FOUND);
         }
     }
 }

@@ -21,7 +21,6 @@ final class WorkerOptions {
     private static final String ENDPOINT = "--control-plane-endpoint";
     private static final String NO_FORCED_DETACH = "--disable-force-detach-on-timeout";
     private static final Pattern HOST_AND_PORT = Pattern.compile("([^:]+)(?::([1-9][0-9]{0,4}))?");
-    private static final int MAX_PORT = 65_535;
     private static final int MAX_SERVICE_PREFIX = 28;
     private static final Pattern REPOSITORY =
             Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9.-]*(:[0-9]+)?(/[a-z0-9][a-z0-9._-]*)*");
@@ -68,7 +67,7 @@ final class WorkerOptions {
                     parts.group(2) == null
                             ? OptionalInt.empty()
                             : OptionalInt.of(Integer.parseInt(parts.group(2)));
-            if (port.orElse(0) <= MAX_PORT) {
+            if (port.orElse(0) <= FlagChecks.MAX_PORT) {
                 return Optional.of(new WorkerSettings.Endpoint(parts.group(1), port));
             }
         }

@@ -10,6 +10,7 @@ import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.RefusedRequest;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.meta.TextList;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.file.Files;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /// `leme member` and `leme ca`. Results go to the output, and advice to the errors.
 final class AdminCommand extends ApiCommand {
@@ -88,12 +88,8 @@ final class AdminCommand extends ApiCommand {
             throws InterruptedException {
         String shown = "";
         for (int waited = 0; waited < MAX_WAITED_SECONDS; waited++) {
-            String names =
-                    post(api, path, JsonNodeFactory.instance.objectNode())
-                            .path("waitingFor")
-                            .valueStream()
-                            .map(JsonNode::asText)
-                            .collect(Collectors.joining(", "));
+            JsonNode progress = post(api, path, JsonNodeFactory.instance.objectNode());
+            String names = String.join(", ", TextList.of(progress.path("waitingFor")));
             if (names.isEmpty()) {
                 return;
             }

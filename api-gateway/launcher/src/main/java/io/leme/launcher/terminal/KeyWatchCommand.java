@@ -10,6 +10,7 @@ import io.leme.client.watch.WatchRequest;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
+import io.leme.launcher.terminal.DiffCommand.Format;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.key.EscapedBytes;
 import io.leme.launcher.terminal.key.KeyDocuments;
@@ -23,11 +24,6 @@ import java.util.concurrent.BlockingQueue;
 /// `leme kv watch KEY`: one line for each change. The client's thread prints them, so that a slow
 /// reader holds back the store's stream.
 final class KeyWatchCommand extends KeyCommand implements WatchListener {
-    private enum Format {
-        TEXT,
-        JSON
-    }
-
     private final Format format = line.choice("--output", Format.class);
     private final long from = line.longNumber("--rev");
     private final BlockingQueue<RuntimeException> end = new ArrayBlockingQueue<>(1);

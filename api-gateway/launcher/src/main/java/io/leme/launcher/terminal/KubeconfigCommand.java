@@ -10,9 +10,9 @@ import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.AlignedTable;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.meta.TextList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 
 /// `leme kubeconfig`: issues, lists or revokes the certificates of users.
 final class KubeconfigCommand extends ApiCommand {
@@ -108,7 +108,7 @@ final class KubeconfigCommand extends ApiCommand {
 
     private static String text(JsonNode value) {
         return value.isArray()
-                ? value.valueStream().map(JsonNode::asText).collect(Collectors.joining(","))
+                ? String.join(",", TextList.of(value))
                 : value.asText();
     }
 }

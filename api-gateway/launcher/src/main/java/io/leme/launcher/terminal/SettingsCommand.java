@@ -13,12 +13,12 @@ import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Terminal;
+import io.leme.machinery.meta.TextList;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /// `leme settings` and `leme encryption`.
 final class SettingsCommand extends ApiCommand {
@@ -173,7 +173,7 @@ final class SettingsCommand extends ApiCommand {
     }
 
     private static String joined(JsonNode names) {
-        return names.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+        return String.join(", ", TextList.of(names));
     }
 
     private static ObjectNode object() {

@@ -8,6 +8,7 @@ import io.leme.common.syntax.GoDuration;
 import io.leme.common.top.KeyGrouping;
 import io.leme.common.top.RowLimit;
 import io.leme.gateway.history.store.TopRequestOptions;
+import io.leme.launcher.terminal.DiffCommand.Format;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Documents;
@@ -30,11 +31,6 @@ final class TopCommand extends ApiCommand {
     private static final Duration MAX_INTERVAL = Duration.ofMinutes(1);
 
     private static final int REPORT_ROWS = 10;
-
-    private enum Format {
-        TEXT,
-        JSON
-    }
 
     private enum Order {
         COUNT,

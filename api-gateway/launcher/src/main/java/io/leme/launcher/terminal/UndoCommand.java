@@ -14,6 +14,7 @@ import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Style;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonEquality;
+import io.leme.machinery.meta.TextList;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
@@ -169,7 +170,7 @@ final class UndoCommand extends ApiCommand {
     /// @throws TerminalFailure if the plan is not to be carried out
     private void show(
             UndoSubject subject, ObjectNode plan, ChangePrinter printer, Terminal terminal) {
-        List<String> warnings = plan.path("warnings").valueStream().map(JsonNode::asText).toList();
+        List<String> warnings = TextList.of(plan.path("warnings"));
         if (!plan.has("request")) {
             throw new TerminalFailure("nothing to undo: " + String.join("; ", warnings));
         }

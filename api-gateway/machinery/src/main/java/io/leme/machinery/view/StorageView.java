@@ -30,6 +30,10 @@ public sealed interface StorageView permits ClaimView, VolumeView {
         return spec().path("volumeAttributesClassName").asText("");
     }
 
+    default String volumeMode() {
+        return spec().path("volumeMode").asText("Filesystem");
+    }
+
     default Set<String> accessModes() {
         return spec().path("accessModes")
                 .valueStream()

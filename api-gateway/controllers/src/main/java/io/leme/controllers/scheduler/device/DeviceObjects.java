@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 record DeviceObjects(Informer claims, Informer classes, Informer slices, Optional<Informer> rules) {
     private static final ApiKind CLASS =
             ApiKind.v1(DeviceClaims.GROUP, "DeviceClass", "deviceclasses");
-    private static final ObjectIndex BY_NODE =
-            new ObjectIndex(slice -> List.of(slice.spec().path("nodeName").asText()));
 
     private static final ObjectIndex BY_DEVICE =
             new ObjectIndex(claim ->
@@ -72,7 +70,7 @@ record DeviceObjects(Informer claims, Informer classes, Informer slices, Optiona
 
     /// @param node empty for the slices that are not those of one node
     List<KubeObject> slicesOn(String node) {
-        return slices.indexed(BY_NODE, node);
+        return slices.indexed(ObjectIndex.NODE_NAME, node);
     }
 
     List<KubeObject> slicesOf(String pool) {

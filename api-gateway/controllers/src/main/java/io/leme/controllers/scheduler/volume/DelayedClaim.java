@@ -12,6 +12,7 @@ import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.placement.NodeSelector;
 import io.leme.machinery.view.ClaimView;
 import io.leme.machinery.view.VolumePhase;
+import io.leme.machinery.view.VolumeView;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -110,19 +111,16 @@ record DelayedClaim(
     private static List<Candidate> usable(List<KubeObject> volumes, KubeObject claim, long bytes) {
         return volumes.stream()
                 .filter(volume -> !volume.isTerminating())
-                .filter(volume -> agree(volume, claim, "volumeMode", "Filesystem"))
-                .filter(volume -> agree(volume, claim, "volumeAttributesClassName", ""))
+                .filter(volume -> agree(volume.asVolume(), claim.asClaim()))
                 .map(Candidate::of)
                 .filter(volume -> volume.bytes() >= bytes)
                 .sorted(Comparator.comparingLong(Candidate::bytes).thenComparing(Candidate::name))
                 .toList();
     }
 
-    private static boolean agree(KubeObject volume, KubeObject claim, String field, String absent) {
-        return volume.spec()
-                .path(field)
-                .asText(absent)
-                .equals(claim.spec().path(field).asText(absent));
+    private static boolean agree(VolumeView volume, ClaimView claim) {
+        return volume.volumeMode().equals(claim.volumeMode())
+                && volume.attributesClassName().equals(claim.attributesClassName());
     }
 
     /// Where a storage class can make a new volume of one size.

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -95,7 +96,7 @@ public final class ResourceTypes {
                         plural,
                         resource.path("singularResource").asText(),
                         kind.toLowerCase(Locale.ROOT)),
-                resource.path("shortNames").valueStream().map(JsonNode::asText).toList(),
-                resource.path("categories").valueStream().map(JsonNode::asText).toList());
+                TextList.of(resource.path("shortNames")),
+                TextList.of(resource.path("categories")));
     }
 }

@@ -15,6 +15,7 @@ import io.leme.gateway.history.diff.ObjectDiff;
 import io.leme.machinery.codec.JsonEquality;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.GroupVersionKind;
+import io.leme.machinery.meta.JsonFields;
 import java.io.IOException;
 import java.time.ZoneOffset;
 import java.util.Base64;
@@ -40,7 +41,7 @@ public final class KeyDocuments {
         } else {
             json.put("valueBase64", Base64.getEncoder().encodeToString(version.value().array()));
         }
-        putUnlessEmpty(json, "lease", lease(version));
+        JsonFields.putUnlessEmpty(json, "lease", lease(version));
         return json.put("createRevision", Long.toString(version.createRevision()))
                 .put("modRevision", Long.toString(version.modRevision()))
                 .put("version", version.version());
@@ -61,12 +62,12 @@ public final class KeyDocuments {
         if (stamp != null) {
             json.put("time", HumanTime.format(stamp.time(), ZoneOffset.UTC));
             ObjectNode author = json.putObject("author");
-            putUnlessEmpty(author, "storeUser", stamp.storeUser());
-            putUnlessEmpty(author, "user", stamp.author().user());
-            putUnlessEmpty(author, "impersonator", stamp.author().impersonator());
-            putUnlessEmpty(author, "client", stamp.author().client());
-            putUnlessEmpty(author, "verb", stamp.author().verb());
-            putUnlessEmpty(author, "auditID", stamp.author().auditId());
+            JsonFields.putUnlessEmpty(author, "storeUser", stamp.storeUser());
+            JsonFields.putUnlessEmpty(author, "user", stamp.author().user());
+            JsonFields.putUnlessEmpty(author, "impersonator", stamp.author().impersonator());
+            JsonFields.putUnlessEmpty(author, "client", stamp.author().client());
+            JsonFields.putUnlessEmpty(author, "verb", stamp.author().verb());
+            JsonFields.putUnlessEmpty(author, "auditID", stamp.author().auditId());
         }
         return json;
     }
@@ -103,7 +104,7 @@ public final class KeyDocuments {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         if (version != null) {
             json.put("value", EscapedBytes.value(version.value()));
-            putUnlessEmpty(json, "lease", lease(version));
+            JsonFields.putUnlessEmpty(json, "lease", lease(version));
         }
         return json;
     }
@@ -136,11 +137,5 @@ public final class KeyDocuments {
 
     private static ObjectNode named(ByteSequence key) {
         return JsonNodeFactory.instance.objectNode().put("key", EscapedBytes.key(key));
-    }
-
-    private static void putUnlessEmpty(ObjectNode json, String field, String text) {
-        if (!text.isEmpty()) {
-            json.put(field, text);
-        }
     }
 }

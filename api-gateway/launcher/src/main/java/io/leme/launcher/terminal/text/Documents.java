@@ -1,13 +1,12 @@
 package io.leme.launcher.terminal.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.cli.Printable;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.Yaml;
+import io.leme.machinery.meta.JsonFields;
 import java.nio.charset.StandardCharsets;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 /// Writes objects as JSON or YAML, with sorted fields as kubectl does.
@@ -17,7 +16,7 @@ public final class Documents {
     private Documents() {}
 
     public static void json(ObjectNode document, Output out) {
-        String text = new String(JsonText.pretty(sorted(document)), StandardCharsets.UTF_8);
+        String text = new String(JsonText.pretty(JsonFields.sorted(document)), StandardCharsets.UTF_8);
         Printable.json(text).lines().map(Documents::asInKubectl).forEach(out::line);
     }
 
@@ -34,19 +33,7 @@ public final class Documents {
 
     /// The encoder quotes and escapes the texts that have control characters.
     public static void yaml(ObjectNode document, Output out) {
-        out.print(new String(Yaml.text((ObjectNode) sorted(document)), StandardCharsets.UTF_8));
-    }
-
-    private static JsonNode sorted(JsonNode value) {
-        if (value instanceof ObjectNode object) {
-            ObjectNode copy = object.objectNode();
-            object.propertyStream()
-                    .sorted(Map.Entry.comparingByKey())
-                    .forEachOrdered(each -> copy.set(each.getKey(), sorted(each.getValue())));
-            return copy;
-        }
-        return value instanceof ArrayNode list
-                ? list.arrayNode().addAll(list.valueStream().map(Documents::sorted).toList())
-                : value;
+        byte[] text = Yaml.text((ObjectNode) JsonFields.sorted(document));
+        out.print(new String(text, StandardCharsets.UTF_8));
     }
 }

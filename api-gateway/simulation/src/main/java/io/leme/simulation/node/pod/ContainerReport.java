@@ -3,6 +3,7 @@ package io.leme.simulation.node.pod;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.common.digest.Digests;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
@@ -120,7 +121,7 @@ record ContainerReport(ObjectNode json) {
         String repository = spec.image().replaceFirst("(:[^/@]*)?(@.*)?$", "");
         json.put("restartCount", restarts)
                 .put("image", spec.image())
-                .put("imageID", repository + "@sha256:" + RunId.digest(spec.image()))
+                .put("imageID", repository + "@sha256:" + Digests.sha256Hex(spec.image()))
                 .put(ID, run.containerId(spec.pod().uid() + "/" + spec.name() + "/" + restarts));
         json.putObject(STATE)
                 .putObject("running")

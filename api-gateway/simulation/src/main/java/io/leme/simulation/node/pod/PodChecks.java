@@ -45,7 +45,7 @@ public final class PodChecks {
         return pod.asPod()
                 .claimName(volume)
                 .flatMap(claim -> claims.get(pod.namespace(), claim))
-                .map(claim -> claim.spec().path("volumeMode").asText("Filesystem"))
+                .map(claim -> claim.asClaim().volumeMode())
                 .filter(mode -> isListed(pod, wrongList(mode), name))
                 .map(mode ->
                         ("Unable to attach or mount volumes: unmounted volumes=[%1$s]: volume"

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.common.digest.Digests;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.machinery.workqueue.ExponentialBackoff;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -43,14 +42,9 @@ record RunId(Instant started, int backoffs) {
     String containerId(String run) {
         HexFormat hex = HexFormat.of();
         return SCHEME
-                + digest(run).substring(0, 48)
+                + Digests.sha256Hex(run).substring(0, 48)
                 + hex.toHexDigits(backoffs, 2)
                 + hex.toHexDigits(started.toEpochMilli(), 14);
-    }
-
-    static String digest(String text) {
-        byte[] hash = Digests.sha256().digest(text.getBytes(StandardCharsets.UTF_8));
-        return HexFormat.of().formatHex(hash);
     }
 
     /// The wait after this run. As with a kubelet, the first restart is immediate, and so is the
