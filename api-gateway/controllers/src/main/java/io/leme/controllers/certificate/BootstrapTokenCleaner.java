@@ -26,15 +26,9 @@ public final class BootstrapTokenCleaner extends ObjectController {
     protected void sync(KubeObject secret) {
         BootstrapToken.of(secret)
                 .flatMap(BootstrapToken::expiry)
-                .ifPresent(expiry -> {
-                    Duration left = Duration.between(context.wallTime(), expiry);
-                    if (left.isPositive()) {
-                        controller.enqueueAfterWallTime(
-                                secret.key(),
-                                left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT);
-                    } else {
-                        ExpiredObjects.delete(client, secret);
-                    }
-                });
+                .map(expiry -> Duration.between(context.wallTime(), expiry))
+                .map(left -> left.compareTo(LONGEST_WAIT) < 0 ? left : LONGEST_WAIT)
+                .filter(wait -> controller.elapsedOrRequeue(secret.key(), wait))
+                .ifPresent(_ -> ExpiredObjects.delete(client, secret));
     }
 }

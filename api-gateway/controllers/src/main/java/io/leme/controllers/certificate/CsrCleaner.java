@@ -34,14 +34,8 @@ public final class CsrCleaner extends ObjectController {
 
     @Override
     protected void sync(KubeObject request) {
-        expiry(new Csr(request)).ifPresent(expiry -> deleteAt(expiry, request));
-    }
-
-    private void deleteAt(MonotonicTime expiry, KubeObject request) {
-        Duration left = context.monotonic().until(expiry);
-        if (left.isPositive()) {
-            controller.enqueueAfterWallTime(request.key(), left);
-        } else {
+        Optional<Duration> left = expiry(new Csr(request)).map(end -> context.monotonic().until(end));
+        if (left.isPresent() && controller.elapsedOrRequeue(request.key(), left.get())) {
             ExpiredObjects.delete(client, request);
         }
     }

@@ -41,11 +41,7 @@ final class DeletionGrace {
                         new Seen(announcement, now),
                         (known, fresh) ->
                                 known.announcement().equals(announcement) ? known : fresh);
-        Duration left = now.until(first.at().plus(GRACE));
-        if (left.isPositive()) {
-            controller.enqueueAfterWallTime(key, left);
-        }
-        return left.isPositive();
+        return !controller.elapsedOrRequeue(key, now.until(first.at().plus(GRACE)));
     }
 
     void forget(NamespacedName key) {

@@ -166,6 +166,14 @@ public final class Controller {
         queue.addAfter(key, delay);
     }
 
+    /// Whether no time is left. Otherwise the key is synced again after this much unscaled time.
+    public boolean elapsedOrRequeue(NamespacedName key, Duration left) {
+        if (left.isPositive()) {
+            enqueueAfterWallTime(key, left);
+        }
+        return !left.isPositive();
+    }
+
     void start() {
         context.onStop(context.clock().onStep(timers::fireAll));
         queue.resume();

@@ -187,10 +187,9 @@ public final class CronJobController extends ObjectController {
     }
 
     private void deleteUnlessNew(KubeObject cronJob, KubeObject job) {
-        newJobs.remaining(job)
-                .ifPresentOrElse(
-                        time -> controller.enqueueAfterWallTime(cronJob.key(), time),
-                        () -> delete(cronJob, job));
+        if (controller.elapsedOrRequeue(cronJob.key(), newJobs.remaining(job))) {
+            delete(cronJob, job);
+        }
     }
 
     private void delete(KubeObject cronJob, KubeObject job) {

@@ -32,11 +32,9 @@ public final class FinishedJobCleaner extends ObjectController {
     protected void sync(KubeObject job) {
         Duration ttl = Duration.ofSeconds(job.spec().path(TTL).asInt());
         var deadlines = new Deadlines(controller, job.key());
-        if (finishedAt(job).filter(end -> deadlines.hasElapsed(job, end, ttl)).isPresent()) {
-            newJobs.remaining(job)
-                    .ifPresentOrElse(
-                            time -> controller.enqueueAfterWallTime(job.key(), time),
-                            () -> delete(job));
+        if (finishedAt(job).filter(end -> deadlines.hasElapsed(job, end, ttl)).isPresent()
+                && controller.elapsedOrRequeue(job.key(), newJobs.remaining(job))) {
+            ExpiredObjects.delete(client, job, Optional.of(PropagationPolicy.FOREGROUND));
         }
     }
 
@@ -46,9 +44,5 @@ public final class FinishedJobCleaner extends ObjectController {
             return Optional.empty();
         }
         return Jobs.finalCondition(job).flatMap(type -> job.condition(type).since());
-    }
-
-    private void delete(KubeObject job) {
-        ExpiredObjects.delete(client, job, Optional.of(PropagationPolicy.FOREGROUND));
     }
 }

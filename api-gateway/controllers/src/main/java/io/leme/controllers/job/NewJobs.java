@@ -7,7 +7,6 @@ import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// Keeps a Job that has just been created from being deleted by a controller. On a real node a pod
@@ -41,10 +40,9 @@ final class NewJobs {
         }
     }
 
-    /// For how much longer the Job is to stay; empty if it may go.
-    Optional<Duration> remaining(KubeObject job) {
-        return Optional.ofNullable(keptUntil.get(job.uid()))
-                .map(end -> context.unscaledMonotonic().until(end))
-                .filter(Duration::isPositive);
+    /// For how much longer the Job is to stay; not positive if it may go.
+    Duration remaining(KubeObject job) {
+        MonotonicTime end = keptUntil.get(job.uid());
+        return end == null ? Duration.ZERO : context.unscaledMonotonic().until(end);
     }
 }

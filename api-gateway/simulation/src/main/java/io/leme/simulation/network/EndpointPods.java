@@ -5,9 +5,9 @@ import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.view.ServiceView;
 import io.leme.simulation.node.PodAddresses;
+import io.leme.simulation.node.SimulatedNode;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -97,19 +97,14 @@ record EndpointPods(Informer slices, Informer pods, Informer nodes) {
                 .min(Comparator.comparing(KubeObject::name));
     }
 
-    private Optional<KubeObject> simulatedNode(KubeObject pod) {
-        return nodes.get("", pod.asPod().nodeName()).filter(node -> node.asNode().isSimulated());
+    private Optional<SimulatedNode> simulatedNode(KubeObject pod) {
+        return SimulatedNode.find(nodes, pod.asPod().nodeName());
     }
 
     /// The pod of a backend; empty if it has ended, or if its node is silent.
     Optional<KubeObject> reach(PodBackend backend) {
         return pods.get(backend.pod())
                 .filter(pod -> pod.uid().equals(backend.uid()) && !pod.asPod().isTerminal())
-                .filter(pod -> simulatedNode(pod).filter(node -> !isSilent(node)).isPresent());
-    }
-
-    private static boolean isSilent(KubeObject node) {
-        return node.annotation(SimulationKeys.NODE_STATE)
-                .equals(Optional.of(SimulationKeys.SILENT));
+                .filter(pod -> simulatedNode(pod).filter(node -> !node.isSilent()).isPresent());
     }
 }

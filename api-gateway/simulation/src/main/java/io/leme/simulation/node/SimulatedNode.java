@@ -16,13 +16,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A Node with the label of simulated nodes, and what its annotations tell it to do.
-record SimulatedNode(KubeObject object) {
+public record SimulatedNode(KubeObject object) {
 
     private static final String PRESSURE = SimulationKeys.PREFIX + "pressure";
     private static final String NOT_READY = "not-ready";
 
     /// Empty if there is no such node, or if it is not simulated.
-    static Optional<SimulatedNode> find(Informer nodes, String name) {
+    public static Optional<SimulatedNode> find(Informer nodes, String name) {
         return nodes.get("", name).flatMap(SimulatedNode::of);
     }
 
@@ -46,7 +46,7 @@ record SimulatedNode(KubeObject object) {
     }
 
     /// Whether the node writes nothing, like one that has lost power.
-    boolean isSilent() {
+    public boolean isSilent() {
         return state().equals(SimulationKeys.SILENT);
     }
 

@@ -8,7 +8,6 @@ import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.SimulationKeys;
 import java.util.Optional;
 
 /// Runs the node lifecycle controller so that tests need not wait. Failed nodes evict at once, and
@@ -33,8 +32,7 @@ public final class SimulatedNodeLifecycle {
     }
 
     private static boolean isSilenced(KubeObject node) {
-        return node.annotation(SimulationKeys.NODE_STATE).orElse("").equals(SimulationKeys.SILENT)
-                && node.asNode().isSimulated();
+        return SimulatedNode.of(node).filter(SimulatedNode::isSilent).isPresent();
     }
 
     private void sync(NamespacedName key) {
