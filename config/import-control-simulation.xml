@@ -26,7 +26,6 @@
   <subpackage name="node">
     <allow pkg="io.leme.controllers.nodelifecycle"/>
     <allow pkg="io.leme.controllers.scheduler"/>
-    <allow class="io.leme.controllers.volume.VolumeEraser"/>
     <allow pkg="io.leme.simulation.node"/>
   </subpackage>
 

@@ -65,20 +65,6 @@ public final class ControllerRuntime implements AutoCloseable {
         return informers.pause();
     }
 
-    /// These settings with the pod network for which the add-ons were installed, if they were.
-    public WorkerSettings withInstalledNetwork(WorkerSettings settings) {
-        return WorkerInstaller.withInstalledNetwork(root, settings);
-    }
-
-    public Optional<String> installedRepository() {
-        return WorkerInstaller.installedRepository(root);
-    }
-
-    /// Lists the simulated state, such as nodes or volumes, that prevents [#startForWorkers].
-    public List<String> simulatedState() {
-        return WorkerInstaller.simulatedState(root);
-    }
-
     /// Starts the components for real nodes, which run on one machine of the cluster at a time.
     ///
     /// @return completes when the token exists and, if this machine leads, the other objects for

@@ -27,7 +27,6 @@ import io.leme.controllers.statefulset.StatefulSetController;
 import io.leme.controllers.volume.AttachDetachController;
 import io.leme.controllers.volume.EphemeralClaimController;
 import io.leme.controllers.volume.VolumeControllers;
-import io.leme.controllers.volume.VolumeEraser;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.pki.IdentityFiles;
 import java.nio.file.Path;
@@ -67,7 +66,7 @@ public final class ControllerSet {
                 .with(BuiltInController.POD_GARBAGE, PodGarbageCollector::register)
                 .with(
                         BuiltInController.VOLUME_BINDER,
-                        context -> VolumeControllers.registerBinder(context, VolumeEraser.NONE))
+                        context -> VolumeControllers.registerBinder(context, /* hasFiles= */ true))
                 .with(BuiltInController.VOLUME_EXPANDER, VolumeControllers::registerExpander)
                 .with(BuiltInController.EPHEMERAL_VOLUMES, EphemeralClaimController::register)
                 .with(

@@ -8,13 +8,8 @@ import io.leme.controllers.election.Standby;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.scheduler.Scheduler;
 import io.leme.controllers.volume.VolumeControllers;
-import io.leme.machinery.apiclient.ApiTransport;
-import io.leme.machinery.backend.SimulatedServices;
 import io.leme.machinery.clock.ClusterClock;
 import io.leme.machinery.meta.BuiltInController;
-import io.leme.simulation.backend.LocalPortSeal;
-import io.leme.simulation.backend.LocalPorts;
-import io.leme.simulation.backend.ServiceBackends;
 import io.leme.simulation.config.NetworkSettings;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.metric.AnnotatedMetrics;
@@ -46,24 +41,9 @@ public final class ClusterComponents implements AutoCloseable {
         this.nodes = root.newComponent("kubelet");
     }
 
-    /// Moves `clock` to where it was in the last run, so that no timestamp goes back.
-    public static void restoreTime(ApiTransport.Factory api, ClusterClock clock) {
-        TimeScaleController.restore(api, clock);
-    }
-
     /// The resource usage of the simulated nodes and their pods.
     public UsageMetrics usage() {
         return new UsageMetrics(nodes);
-    }
-
-    /// The programs on this machine to which ports of pods lead.
-    public LocalPorts localPorts(LocalPortSeal seal) {
-        return new LocalPorts(root, seal);
-    }
-
-    /// What stands behind the Services of webhooks and aggregated API servers.
-    public SimulatedServices services(LocalPorts localPorts, boolean strict) {
-        return new ServiceBackends(root, localPorts, strict);
     }
 
     /// @param servers what the proxy connects clients to
@@ -114,7 +94,7 @@ public final class ClusterComponents implements AutoCloseable {
                         BuiltInController.VOLUME_BINDER,
                         context ->
                                 VolumeControllers.registerBinder(
-                                        context, SimulatedProvisioner.ERASER))
+                                        context, /* hasFiles= */ false))
                 .register(component, enabled);
         ControllerSet.issuers(settings.signer(), Optional.empty()).register(component, enabled);
         ClusterInfoPublisher.register(component);

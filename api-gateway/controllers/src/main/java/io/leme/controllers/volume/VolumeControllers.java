@@ -11,9 +11,12 @@ public final class VolumeControllers {
     private VolumeControllers() {}
 
     /// Binds claims to volumes, and reclaims the volumes of deleted claims.
-    public static void registerBinder(ControllerContext context, VolumeEraser eraser) {
+    ///
+    /// @param hasFiles whether released NFS and host path volumes may hold files, which the
+    ///   controllers can't erase. Simulated pods write none.
+    public static void registerBinder(ControllerContext context, boolean hasFiles) {
         new ClaimBinder(context).watch();
-        new VolumeReclaimer(context, eraser).watch();
+        new VolumeReclaimer(context, hasFiles).watch();
     }
 
     /// Tells a claim that has grown that it waits for the resizer of its driver.

@@ -31,16 +31,16 @@ final class VolumeReclaimer extends ObjectController {
 
     private final Informer claims;
     private final Informer pods;
-    private final VolumeEraser eraser;
+    private final boolean hasFiles;
 
-    VolumeReclaimer(ControllerContext context, VolumeEraser eraser) {
+    VolumeReclaimer(ControllerContext context, boolean hasFiles) {
         super(
                 context,
                 ApiKind.VOLUME,
                 WORKERS,
                 VolumeBindings.ACCOUNT,
                 VolumeBindings.EVENT_SOURCE);
-        this.eraser = eraser;
+        this.hasFiles = hasFiles;
         this.pods = context.informer(ApiKind.POD);
         this.claims = context.informer(ApiKind.VOLUME_CLAIM);
     }
@@ -156,7 +156,7 @@ final class VolumeReclaimer extends ObjectController {
     private void delete(KubeObject volume) {
         String path = volume.spec().at("/hostPath/path").asText("");
         if (path.matches(".*/tmp/.+")) {
-            if (eraser.erase(volume)) {
+            if (!hasFiles) {
                 client.delete(volume);
             } else {
                 fail(volume, "VolumeFailedDelete", NOT_ERASED + "delete the volume.");
@@ -179,7 +179,7 @@ final class VolumeReclaimer extends ObjectController {
             controller.enqueueAt(volume.key(), context.monotonic().plus(RECHECK));
         } else if (!volume.spec().has("hostPath") && !volume.spec().has("nfs")) {
             fail(volume, "VolumeFailedRecycle", "No recycler plugin found for the volume!");
-        } else if (eraser.erase(volume)) {
+        } else if (!hasFiles) {
             unbind(volume);
             events.normal(volume, "VolumeRecycled", "Volume recycled");
         } else {

@@ -53,7 +53,7 @@ class VolumeControllersTest extends ClusterFixture {
     @Test
     void aVolumeIsNotRecycledUnderAPodWhoseClaimIsGone() {
         running.close();
-        run(context -> VolumeControllers.registerBinder(context, _ -> true));
+        run(context -> VolumeControllers.registerBinder(context, /* hasFiles= */ false));
         volume("v", "persistentVolumeReclaimPolicy: Recycle");
         claim("p-scratch", "");
         create(POD, EPHEMERAL_POD);
@@ -392,7 +392,7 @@ class VolumeControllersTest extends ClusterFixture {
     }
 
     private static void register(ControllerContext context) {
-        VolumeControllers.registerBinder(context, VolumeEraser.NONE);
+        VolumeControllers.registerBinder(context, /* hasFiles= */ true);
         EphemeralClaimController.register(context);
     }
 

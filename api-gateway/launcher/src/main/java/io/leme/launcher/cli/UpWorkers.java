@@ -4,9 +4,11 @@ import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
 import io.leme.common.file.DurableFiles;
+import io.leme.controllers.certificate.WorkerInstaller;
 import io.leme.controllers.config.ControlPlaneMachine;
 import io.leme.controllers.config.JoinCredentials;
 import io.leme.controllers.config.WorkerSettings;
+import io.leme.controllers.informer.ControllerContext;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.cluster.WorkerCluster;
@@ -91,14 +93,14 @@ final class UpWorkers {
     }
 
     /// Saves the flags. Release 0.4 saved none, so the add-ons say what it was started with.
-    private static WorkerSettings remember(UpSettings settings, WorkerCluster cluster)
+    private static WorkerSettings remember(UpSettings settings, ControllerContext root)
             throws IOException {
         var files = new MachineFiles(settings.data());
         SavedFlags flags = settings.machine().flags();
         WorkerSettings workers = settings.workers().orElseThrow();
         if (files.flags().isEmpty() && !flags.shared().containsKey("--image-repository")) {
             String installed =
-                    cluster.components().installedRepository().orElse(workers.imageRepository());
+                    WorkerInstaller.installedRepository(root).orElse(workers.imageRepository());
             if (!installed.equals(workers.imageRepository())) {
                 flags = flags.withShared("--image-repository", installed);
                 workers = workers.withImageRepository(installed);
@@ -107,22 +109,23 @@ final class UpWorkers {
         files.saveFlags(flags);
         return flags.shared().containsKey("--cluster-cidr")
                 ? workers
-                : cluster.components().withInstalledNetwork(workers);
+                : WorkerInstaller.withInstalledNetwork(root, workers);
     }
 
     static JoinCredentials serve(GatewayServer gateway, UpSettings settings)
             throws IOException, InterruptedException {
         UpDataDirectory data = settings.data();
         WorkerCluster cluster = WorkerCluster.servedBy(gateway);
+        ControllerContext root = cluster.components().root();
         if (!Files.exists(data.workersMarker())) {
-            List<String> simulated = cluster.components().simulatedState();
+            List<String> simulated = WorkerInstaller.simulatedState(root);
             if (!simulated.isEmpty()) {
                 throw new StartupException(
                         "--workers: the cluster in %s has %s; name a new --data-dir"
                                 .formatted(data.root(), String.join(" and ", simulated)));
             }
         }
-        WorkerSettings workers = remember(settings, cluster);
+        WorkerSettings workers = remember(settings, root);
         if (data.workersMarker().toFile().length() == 0) {
             DurableFiles.writePublic(data.workersMarker(), UUID.randomUUID().toString());
         }

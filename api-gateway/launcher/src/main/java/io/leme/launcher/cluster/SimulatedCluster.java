@@ -14,9 +14,11 @@ import io.leme.machinery.meta.BuiltInController;
 import io.leme.simulation.ClusterComponents;
 import io.leme.simulation.backend.LocalPortSeal;
 import io.leme.simulation.backend.LocalPorts;
+import io.leme.simulation.backend.ServiceBackends;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.simulation.node.stream.SimulatedContainers;
 import io.leme.simulation.node.stream.shell.WrittenFiles;
+import io.leme.simulation.time.TimeScaleController;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -43,15 +45,15 @@ public record SimulatedCluster(
 
     private static SimulatedCluster attach(
             ServedApi api, ClusterClock clock, SimulationSettings settings) {
-        ClusterComponents.restoreTime(api, clock);
-        var components = new ClusterComponents(WorkerCluster.runtime(api, clock));
+        TimeScaleController.restore(api, clock);
+        var runtime = WorkerCluster.runtime(api, clock);
         var seal = LocalPortSeal.of(settings);
-        LocalPorts localPorts = components.localPorts(seal);
+        var localPorts = new LocalPorts(runtime.root(), seal);
         return new SimulatedCluster(
-                components,
+                new ClusterComponents(runtime),
                 SimulationAdapter.of(api.catalog(), clock, localPorts::find),
                 new SimulationApi(api, clock),
-                components.services(localPorts, settings.strict()),
+                new ServiceBackends(runtime.root(), localPorts, settings.strict()),
                 new LocalPortPlugin(api.authorizer(), seal));
     }
 

@@ -139,13 +139,8 @@ public final class ServiceBackends implements SimulatedServices {
                 .isPresent();
     }
 
-    private Prepared prepared() throws InterruptedIOException {
-        Prepared known = prepared;
-        return known == null ? prepare() : known;
-    }
-
     /// The first call may come before the components have started, and so waits for the informers.
-    private synchronized Prepared prepare() throws InterruptedIOException {
+    private synchronized Prepared prepared() throws InterruptedIOException {
         Prepared known = prepared;
         if (known != null) {
             return known;

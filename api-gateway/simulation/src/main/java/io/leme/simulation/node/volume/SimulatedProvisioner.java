@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.ObjectController;
-import io.leme.controllers.volume.VolumeEraser;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.DefaultStorageClass;
@@ -28,8 +27,6 @@ import java.util.List;
 /// Creates a volume for each claim that the binder hands to it, expands it when the claim grows,
 /// and deletes it when it is released.
 public final class SimulatedProvisioner extends ObjectController {
-    /// Simulated pods write no files, so each volume counts as erased.
-    public static final VolumeEraser ERASER = _ -> true;
 
     private static final String CLASS_NAME = "standard";
 

@@ -23,7 +23,7 @@ class SimulatedProvisionerTest extends ClusterFixture {
 
     @BeforeEach
     void startBinder() {
-        run(context -> VolumeControllers.registerBinder(context, SimulatedProvisioner.ERASER));
+        run(context -> VolumeControllers.registerBinder(context, /* hasFiles= */ false));
         run(VolumeControllers::registerExpander);
     }
 
