@@ -13,6 +13,7 @@ import io.leme.controllers.informer.StatusEdits;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.placement.DeviceClaims;
 import io.leme.machinery.placement.DeviceId;
 import io.leme.machinery.placement.DeviceTaint;
@@ -103,10 +104,8 @@ public final class DeviceTaintEvictionController extends ObjectController {
     }
 
     private static boolean isNamedBy(KubeObject pod, KubeObject claim) {
-        return pod.spec()
-                .path("resourceClaims")
-                .valueStream()
-                .anyMatch(entry -> entry.path("resourceClaimName").asText().equals(claim.name()));
+        JsonNode entries = pod.spec().path("resourceClaims");
+        return JsonFields.find(entries, "resourceClaimName", claim.name()).isObject();
     }
 
     private static Stream<JsonNode> results(KubeObject claim) {

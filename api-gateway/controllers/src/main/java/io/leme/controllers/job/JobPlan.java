@@ -7,6 +7,7 @@ import io.leme.controllers.owner.PodControl;
 import io.leme.controllers.owner.ScaleDownOrder;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.view.PodView;
 import java.time.Instant;
@@ -158,9 +159,7 @@ record JobPlan(List<JobPod> surplus, List<ObjectNode> newPods) {
 
     private static void addIndexVariable(ObjectNode container) {
         ArrayNode variables = container.withArrayProperty("env");
-        if (variables
-                .valueStream()
-                .noneMatch(each -> each.path("name").asText().equals(INDEX_VARIABLE))) {
+        if (JsonFields.find(variables, "name", INDEX_VARIABLE).isMissingNode()) {
             variables
                     .addObject()
                     .put("name", INDEX_VARIABLE)

@@ -2,6 +2,7 @@ package io.leme.machinery.meta;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,16 @@ public final class JsonFields {
             node = node.path(name);
         }
         return node;
+    }
+
+    /// The first element of a list whose field has this text; a missing node if there is none.
+    public static JsonNode find(JsonNode list, String field, String text) {
+        for (JsonNode element : list) {
+            if (text.equals(element.path(field).textValue())) {
+                return element;
+            }
+        }
+        return MissingNode.getInstance();
     }
 
     /// A copy with sorted keys at all levels, as Go's encoder writes a map.

@@ -3,7 +3,6 @@ package io.leme.machinery.view;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
@@ -14,12 +13,7 @@ import java.util.Optional;
 public record Condition(JsonNode json) {
     /// The condition of a type; one that does not [exist][#exists] if there is none.
     public static Condition find(JsonNode status, String type) {
-        for (JsonNode condition : status.path("conditions")) {
-            if (type.equals(condition.path("type").textValue())) {
-                return new Condition(condition);
-            }
-        }
-        return new Condition(MissingNode.getInstance());
+        return new Condition(JsonFields.find(status.path("conditions"), "type", type));
     }
 
     public boolean exists() {

@@ -6,6 +6,7 @@ import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.SimulationKeys;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.placement.Taint;
@@ -66,12 +67,8 @@ public record SimulatedNode(KubeObject object) {
 
     /// Empty until the status is written.
     String address() {
-        for (JsonNode each : object.status().path("addresses")) {
-            if (each.path("type").asText("").equals("InternalIP")) {
-                return each.path("address").asText("");
-            }
-        }
-        return "";
+        JsonNode addresses = object.status().path("addresses");
+        return JsonFields.find(addresses, "type", "InternalIP").path("address").asText("");
     }
 
     List<NodePressure> pressures() {

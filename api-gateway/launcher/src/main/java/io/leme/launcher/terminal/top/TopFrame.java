@@ -6,6 +6,7 @@ import io.leme.common.cli.Printable;
 import io.leme.common.top.RowLimit;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Style;
+import io.leme.machinery.meta.JsonFields;
 import java.time.Instant;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -81,13 +82,7 @@ public record TopFrame(
             return "no member answers";
         }
         String id = store.path("leader").asText();
-        String leader =
-                store.path("members")
-                        .valueStream()
-                        .filter(member -> member.path("id").asText().equals(id))
-                        .map(member -> member.path("name").asText())
-                        .findFirst()
-                        .orElse(id);
+        String leader = JsonFields.find(store.path("members"), "id", id).path("name").asText(id);
         int count = store.path("members").size();
         return "%d member%s, %s, revision %s, %sB on disk"
                 .formatted(

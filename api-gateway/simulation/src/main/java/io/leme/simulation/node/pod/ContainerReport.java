@@ -21,11 +21,8 @@ record ContainerReport(ObjectNode json) {
     /// The entry of a container in the status of its pod, which is added if it is absent.
     static ContainerReport in(ObjectNode status, ContainerSpec spec) {
         ArrayNode all = status.withArrayProperty(spec.role().statusList);
-        for (JsonNode each : all) {
-            if (each instanceof ObjectNode entry
-                    && spec.name().equals(each.path("name").asText())) {
-                return new ContainerReport(entry);
-            }
+        if (JsonFields.find(all, "name", spec.name()) instanceof ObjectNode known) {
+            return new ContainerReport(known);
         }
         ObjectNode entry = all.addObject().put("name", spec.name());
         entry.putObject(LAST_STATE);

@@ -1,6 +1,7 @@
 package io.leme.simulation.node.pod;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.JsonFields;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,10 +40,8 @@ record ImagePulls(ContainerSpec spec, ContainerReport report, PodHost host, PodS
     }
 
     private boolean isMounted(JsonNode volume) {
-        return spec.json()
-                .path("volumeMounts")
-                .valueStream()
-                .anyMatch(mount -> mount.path("name").equals(volume.path("name")));
+        String name = volume.path("name").asText("");
+        return JsonFields.find(spec.json().path("volumeMounts"), "name", name).isObject();
     }
 
     /// An image with the policy `Never` is taken to be on the node, as after `kind load`, unless
