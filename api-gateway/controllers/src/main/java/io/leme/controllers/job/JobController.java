@@ -6,6 +6,7 @@ import io.leme.controllers.informer.InformerEvent;
 import io.leme.controllers.informer.ObjectController;
 import io.leme.controllers.job.JobStatusWriter.JobPodCounts;
 import io.leme.controllers.owner.Deadlines;
+import io.leme.controllers.owner.Ownership;
 import io.leme.controllers.owner.PodControl;
 import io.leme.controllers.owner.SlowStart;
 import io.leme.machinery.apiclient.ApiKind;
@@ -157,7 +158,7 @@ public final class JobController extends ObjectController {
     private void podChanged(InformerEvent change) {
         KubeObject pod = change.object();
         if (change instanceof InformerEvent.Updated(KubeObject before, _)
-                && isClaimedAlike(before, pod)) {
+                && !Ownership.affectsClaim(change)) {
             if (pod.controller().filter(owner -> owner.is(ApiKind.JOB)).isPresent()
                     && !countsAlike(before, pod)) {
                 enqueueOwner(pod);
@@ -170,11 +171,6 @@ public final class JobController extends ObjectController {
                     .filter(job -> !Jobs.isFinished(job) && pod.matches(job.podSelector()))
                     .forEach(this::enqueue);
         }
-    }
-
-    private static boolean isClaimedAlike(KubeObject before, KubeObject after) {
-        return before.controller().equals(after.controller())
-                && before.labels().equals(after.labels());
     }
 
     private static boolean countsAlike(KubeObject before, KubeObject after) {

@@ -35,24 +35,26 @@ public record Ownership(ApiClient client, Informer dependents, List<String> fina
     /// that it may adopt.
     public void watch(ControllerContext context, Controller controller, Informer owners) {
         context.listen(dependents, change -> controller.enqueueOwners(change, owners.kind()));
-        context.listen(
-                dependents,
-                change -> {
-                    KubeObject object = change.object();
-                    if (mayNeedAdoption(change)) {
-                        for (KubeObject owner : owners.in(object.namespace())) {
-                            if (object.matches(owner.podSelector())) {
-                                controller.enqueue(owner.key());
-                            }
-                        }
-                    }
-                });
+        controller.watchRelated(dependents, change -> adopters(owners, change));
     }
 
-    private static boolean mayNeedAdoption(InformerEvent change) {
-        return change.object().controller().isEmpty()
-                && !(change instanceof InformerEvent.Deleted)
-                && (change.affects(KubeObject::controller) || change.affects(KubeObject::labels));
+    /// The owners whose selector matches an object that has just appeared without a controller,
+    /// lost its controller, or got other labels.
+    public static List<KubeObject> adopters(Informer owners, InformerEvent change) {
+        KubeObject object = change.object();
+        if (object.controller().isPresent()
+                || change instanceof InformerEvent.Deleted
+                || !affectsClaim(change)) {
+            return List.of();
+        }
+        return owners.in(object.namespace()).stream()
+                .filter(owner -> object.matches(owner.podSelector()))
+                .toList();
+    }
+
+    /// False for an update that leaves the controller and the labels as they are.
+    public static boolean affectsClaim(InformerEvent change) {
+        return change.affects(KubeObject::controller) || change.affects(KubeObject::labels);
     }
 
     /// Claims the objects that the selector of the owner matches.

@@ -135,24 +135,13 @@ public final class ReplicaSetController extends ObjectController {
     }
 
     private void podChanged(InformerEvent change) {
-        KubeObject pod = change.object();
-        boolean claimMayChange = true;
-        if (change instanceof InformerEvent.Updated(KubeObject before, _)) {
-            claimMayChange =
-                    !before.controller().equals(pod.controller())
-                            || !before.labels().equals(pod.labels());
-            if (!claimMayChange && countsAlike(before, pod)) {
-                return;
-            }
+        if (change instanceof InformerEvent.Updated(KubeObject before, KubeObject after)
+                && !Ownership.affectsClaim(change)
+                && countsAlike(before, after)) {
+            return;
         }
         change.states().forEach(state -> objects.ownerOf(state).ifPresent(this::schedule));
-        if (claimMayChange
-                && pod.controller().isEmpty()
-                && !(change instanceof InformerEvent.Deleted)) {
-            objects.in(pod.namespace()).stream()
-                    .filter(set -> pod.matches(set.podSelector()))
-                    .forEach(this::schedule);
-        }
+        Ownership.adopters(objects, change).forEach(this::schedule);
     }
 
     private static boolean countsAlike(KubeObject before, KubeObject after) {
