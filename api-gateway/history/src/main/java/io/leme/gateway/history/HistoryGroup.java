@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
+import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.meta.GroupVersion;
 import java.util.List;
 
@@ -31,5 +32,10 @@ public final class HistoryGroup {
         object.put("kind", kind).put("apiVersion", VERSION.toString());
         object.putObject("metadata").put("name", name);
         return object;
+    }
+
+    /// A column that shows a field of the object.
+    public static TableColumn column(String name, String description, String field) {
+        return TableColumn.text(name, description, each -> each.path(field).asText("<unknown>"));
     }
 }

@@ -23,14 +23,8 @@ final class MomentResource implements Resource {
                     .subresource(OBJECTS, "get")
                     .columns(
                             TableColumn.NAME,
-                            TableColumn.text(
-                                    "Revision",
-                                    "The revision of the store.",
-                                    moment -> moment.path("revision").asText()),
-                            TableColumn.text(
-                                    "Time",
-                                    "When that revision was written.",
-                                    moment -> moment.path("time").asText("<unknown>")))
+                            HistoryGroup.column("Revision", "The revision of the store.", "revision"),
+                            HistoryGroup.column("Time", "When that revision was written.", "time"))
                     .build();
 
     MomentResource(HistorySources sources) {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Plans the request that undoes a change of an object. It reverts only the fields that the change
@@ -66,12 +67,7 @@ public final class UndoPlanner {
         List<String> warnings = new ArrayList<>();
         ObjectNode manifest = CreationManifest.of(kind.groupKind(), deleted);
         UndoFindings findings = check(deleted, MissingNode.getInstance(), manifest);
-        owners(deleted)
-                .valueStream()
-                .filter(UndoPlanner::isController)
-                .forEach(owner ->
-                        warnings.add(
-                                describe(owner)
+        controllers(deleted).forEach(each -> warnings.add(each
                                         + " controlled this object and may have replaced it; a"
                                         + " controller deletes what it has too many of"));
         List<String> addresses = CreationManifest.lostAddresses(deleted, manifest);
@@ -214,13 +210,19 @@ public final class UndoPlanner {
     }
 
     private static List<String> controllerWarnings(ObjectNode object, String reaction) {
-        return owners(object)
-                .valueStream()
-                .filter(UndoPlanner::isController)
-                .map(owner ->
+        return controllers(object)
+                .map(each ->
                         "%s controls this object and may %s; undo the change there"
-                                .formatted(describe(owner), reaction))
+                                .formatted(each, reaction))
                 .collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    /// The kind and name of each owner that controls the object.
+    private static Stream<String> controllers(ObjectNode object) {
+        return object.at("/metadata/ownerReferences")
+                .valueStream()
+                .filter(owner -> owner.path("controller").asBoolean())
+                .map(owner -> owner.path("kind").asText() + " " + owner.path("name").asText());
     }
 
     /// Whoever changes a field becomes its manager, and no request can say otherwise.
@@ -236,18 +238,6 @@ public final class UndoPlanner {
                                 + " uses server-side apply on this object: it may apply its change"
                                 + " again, and needs --force-conflicts for what the undo writes")
                 .toList();
-    }
-
-    private static JsonNode owners(ObjectNode object) {
-        return object.path("metadata").path("ownerReferences");
-    }
-
-    private static boolean isController(JsonNode owner) {
-        return owner.path("controller").asBoolean();
-    }
-
-    private static String describe(JsonNode owner) {
-        return owner.path("kind").asText() + " " + owner.path("name").asText();
     }
 
     static JsonNode uid(JsonNode object) {

@@ -1,5 +1,7 @@
 package io.leme.gateway.history.store;
 
+import static io.leme.gateway.history.HistoryGroup.column;
+
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.error.ErrorCode;
@@ -88,10 +90,6 @@ public final class StoreResource implements Resource {
                         column("Revision", "The revision of the last write.", "revision"),
                         column("Bytes", "The size of a member's state on disk.", "sizeBytes"))
                 .build();
-    }
-
-    private static TableColumn column(String name, String description, String field) {
-        return TableColumn.text(name, description, store -> store.path(field).asText("<unknown>"));
     }
 
     @Override
