@@ -92,9 +92,7 @@ public final class ClusterComponents implements AutoCloseable {
                 .with(BuiltInController.AUTOSCALER, AnnotatedMetrics::register)
                 .with(
                         BuiltInController.VOLUME_BINDER,
-                        context ->
-                                VolumeControllers.registerBinder(
-                                        context, /* hasFiles= */ false))
+                        context -> VolumeControllers.registerBinder(context, /* hasFiles= */ false))
                 .register(component, enabled);
         ControllerSet.issuers(settings.signer(), Optional.empty()).register(component, enabled);
         ClusterInfoPublisher.register(component);

@@ -284,8 +284,7 @@ record MetricProposals(
                         text.append(label.getKey() + ": " + label.getValue().asText() + ","));
         text.append("},MatchExpressions:[]LabelSelectorRequirement{");
         for (JsonNode each : selector.path("matchExpressions")) {
-            String values =
-                    String.join(" ", TextList.of(each.path("values")));
+            String values = String.join(" ", TextList.of(each.path("values")));
             text.append(
                     "LabelSelectorRequirement{Key:%s,Operator:%s,Values:[%s],},"
                             .formatted(

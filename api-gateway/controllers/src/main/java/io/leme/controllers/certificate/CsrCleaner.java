@@ -34,7 +34,8 @@ public final class CsrCleaner extends ObjectController {
 
     @Override
     protected void sync(KubeObject request) {
-        Optional<Duration> left = expiry(new Csr(request)).map(end -> context.monotonic().until(end));
+        Optional<Duration> left =
+                expiry(new Csr(request)).map(end -> context.monotonic().until(end));
         if (left.isPresent() && controller.elapsedOrRequeue(request.key(), left.get())) {
             ExpiredObjects.delete(client, request);
         }

@@ -9,6 +9,7 @@ import io.leme.controllers.informer.ControllerContext;
 import io.leme.controllers.informer.EventRecorder;
 import io.leme.controllers.informer.Informer;
 import io.leme.controllers.informer.InformerEvent;
+import io.leme.controllers.owner.Ownership;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
@@ -68,8 +69,7 @@ public final class DisruptionController {
         if (change instanceof InformerEvent.Updated(KubeObject before, KubeObject after)
                 && before.asPod().isReady() == after.asPod().isReady()
                 && before.isTerminating() == after.isTerminating()
-                && before.controller().equals(after.controller())
-                && before.labels().equals(after.labels())) {
+                && !Ownership.affectsClaim(change)) {
             return;
         }
         for (KubeObject budget : budgets.in(change.object().namespace())) {

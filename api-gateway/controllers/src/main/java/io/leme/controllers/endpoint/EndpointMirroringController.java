@@ -35,13 +35,10 @@ public final class EndpointMirroringController extends ObjectController {
     }
 
     public static void register(ControllerContext context) {
-        new EndpointMirroringController(context).watch();
-    }
-
-    private void watch() {
-        controller.watch(objects);
-        controller.watch(endpoints);
-        writer.listen(context, controller::enqueue);
+        var self = new EndpointMirroringController(context);
+        self.controller.watch(self.objects);
+        self.controller.watch(self.endpoints);
+        self.writer.listen(context, self.controller::enqueue);
     }
 
     @Override

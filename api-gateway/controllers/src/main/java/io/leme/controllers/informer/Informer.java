@@ -75,12 +75,6 @@ public final class Informer {
         return unreadable.contains(key);
     }
 
-    /// Fails a sync while any object can't be read, for one that relies on what listeners were
-    /// told.
-    public void requireReadable() {
-        requireReadable(_ -> true);
-    }
-
     private void requireReadable(Predicate<NamespacedName> needed) {
         if (!unreadable.isEmpty() && FAILS_ON_UNREADABLE.orElse(false)) {
             for (NamespacedName key : unreadable) {
@@ -122,7 +116,7 @@ public final class Informer {
     }
 
     public List<KubeObject> all() {
-        requireReadable();
+        requireReadable(_ -> true);
         return cache.all();
     }
 

@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Keeps a VolumeAttachment for each CSI volume that the pods of a node need, and lists the
 /// attached ones in the node's `volumesAttached`, for which its kubelet waits. Its keys are nodes.
@@ -238,11 +239,7 @@ public final class AttachDetachController {
         for (KubeObject pod : pods.indexed(ObjectIndex.NODE_NAME, node)) {
             if (!VolumeBindings.isDoneWithVolumes(pod)) {
                 live.add(pod.uid());
-                pod.asPod()
-                        .volumes()
-                        .valueStream()
-                        .flatMap(entry -> boundVolume(pod, entry).stream())
-                        .forEach(volume -> uses.add(new Use(pod, volume)));
+                boundVolumes(pod).forEach(volume -> uses.add(new Use(pod, volume)));
             }
         }
         histories.getOrDefault(node, NodeHistory.EMPTY).needed().values().forEach(uses::addAll);
@@ -259,6 +256,11 @@ public final class AttachDetachController {
             }
         }
         return needed;
+    }
+
+    private Stream<KubeObject> boundVolumes(KubeObject pod) {
+        JsonNode entries = pod.asPod().volumes();
+        return entries.valueStream().flatMap(entry -> boundVolume(pod, entry).stream());
     }
 
     /// The volume has to name the claim too, because anyone's claim can name any volume.
@@ -364,12 +366,7 @@ public final class AttachDetachController {
             }
             return false;
         }
-        if (use.pod()
-                .asPod()
-                .volumes()
-                .valueStream()
-                .flatMap(entry -> boundVolume(use.pod(), entry).stream())
-                .noneMatch(bound -> bound.uid().equals(volume.uid()))) {
+        if (boundVolumes(use.pod()).noneMatch(bound -> bound.uid().equals(volume.uid()))) {
             // The volume may belong to another claim by now.
             return false;
         }

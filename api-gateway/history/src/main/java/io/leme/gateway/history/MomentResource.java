@@ -23,7 +23,8 @@ final class MomentResource implements Resource {
                     .subresource(OBJECTS, "get")
                     .columns(
                             TableColumn.NAME,
-                            HistoryGroup.column("Revision", "The revision of the store.", "revision"),
+                            HistoryGroup.column(
+                                    "Revision", "The revision of the store.", "revision"),
                             HistoryGroup.column("Time", "When that revision was written.", "time"))
                     .build();
 

@@ -72,7 +72,7 @@ public record ClusterCatchUp(MachineContext context, boolean newKeys, Consumer<S
         MachineFacts.Settings loaded = settings.facts();
         if (!before.equals(files.settings())
                 && !loaded.pending().isEmpty()
-                && !context.start().ignoresCluster()) {
+                && !context.machine().localSettings()) {
             return Optional.of(Outcome.START_AGAIN);
         }
         var encryption = new SharedEncryption(context);

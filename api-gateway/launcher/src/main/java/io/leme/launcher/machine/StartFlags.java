@@ -145,10 +145,6 @@ public record StartFlags(
         return new StartFlags(there, all, typed, stated, configured, remembered);
     }
 
-    boolean ignoresCluster() {
-        return settings.machine().localSettings();
-    }
-
     /// The flags that the next start remembers. Those of the config file are left out, except the
     /// machine's identity, so that removing one from the file ends it.
     SavedFlags toRemember() {

@@ -31,7 +31,10 @@ final class AdminCommand extends ApiCommand {
     void run(Terminal terminal, ClusterConnection api) throws InterruptedException {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         switch (line.command().name()) {
-            case "member invite" -> invite(terminal, post(api, "invitations", withLifetime(body)));
+            case "member invite" -> {
+                body.put("ttlSeconds", line.period("--ttl").toSeconds());
+                invite(terminal, post(api, "invitations", body));
+            }
             case "member remove" -> {
                 String name = line.operands().getFirst();
                 var _ = post(api, "removals", body.put("name", name));
@@ -55,10 +58,6 @@ final class AdminCommand extends ApiCommand {
             }
             default -> throw new IllegalStateException(line.command().name());
         }
-    }
-
-    private ObjectNode withLifetime(ObjectNode body) {
-        return body.put("ttlSeconds", line.period("--ttl").toSeconds());
     }
 
     private void invite(Terminal terminal, ObjectNode invitation) {

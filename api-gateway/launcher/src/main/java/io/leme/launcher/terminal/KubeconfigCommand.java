@@ -107,8 +107,6 @@ final class KubeconfigCommand extends ApiCommand {
     }
 
     private static String text(JsonNode value) {
-        return value.isArray()
-                ? String.join(",", TextList.of(value))
-                : value.asText();
+        return value.isArray() ? String.join(",", TextList.of(value)) : value.asText();
     }
 }

@@ -67,7 +67,10 @@ public final class UndoPlanner {
         List<String> warnings = new ArrayList<>();
         ObjectNode manifest = CreationManifest.of(kind.groupKind(), deleted);
         UndoFindings findings = check(deleted, MissingNode.getInstance(), manifest);
-        controllers(deleted).forEach(each -> warnings.add(each
+        controllers(deleted)
+                .forEach(each ->
+                        warnings.add(
+                                each
                                         + " controlled this object and may have replaced it; a"
                                         + " controller deletes what it has too many of"));
         List<String> addresses = CreationManifest.lostAddresses(deleted, manifest);

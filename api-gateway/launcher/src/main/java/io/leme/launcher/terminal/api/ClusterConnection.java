@@ -26,7 +26,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -99,15 +98,6 @@ public final class ClusterConnection implements AutoCloseable {
                                 .method(
                                         method,
                                         BodyPublishers.ofByteArray(JsonText.compact(body))));
-    }
-
-    /// Reads the pages of a list for as long as there are more and `reader` returns true.
-    public void readPages(ApiPath path, String accept, Predicate<ObjectNode> reader) {
-        String token = "";
-        do {
-            ObjectNode page = get(path.with("continue", token), accept);
-            token = reader.test(page) ? page.path("metadata").path("continue").asText("") : "";
-        } while (!token.isEmpty());
     }
 
     /// Sends one GET with these credentials to any server of the cluster, and takes any status.

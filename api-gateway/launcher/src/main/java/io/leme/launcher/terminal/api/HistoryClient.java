@@ -89,13 +89,14 @@ public final class HistoryClient {
         return explained(() -> api.post(path, body));
     }
 
-    /// As [ClusterConnection#readPages].
+    /// Reads the pages of a list for as long as there are more and `reader` returns true.
     public void readPages(ApiPath path, String accept, Predicate<ObjectNode> reader) {
-        try {
-            api.readPages(path, accept, reader);
-        } catch (RefusedRequest refused) {
-            throw explanation(refused);
-        }
+        String token = "";
+        do {
+            ApiPath next = path.with("continue", token);
+            ObjectNode page = explained(() -> api.get(next, accept));
+            token = reader.test(page) ? page.path("metadata").path("continue").asText("") : "";
+        } while (!token.isEmpty());
     }
 
     private ObjectNode explained(Supplier<ObjectNode> call) {

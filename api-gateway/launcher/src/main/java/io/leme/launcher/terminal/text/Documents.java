@@ -16,7 +16,8 @@ public final class Documents {
     private Documents() {}
 
     public static void json(ObjectNode document, Output out) {
-        String text = new String(JsonText.pretty(JsonFields.sorted(document)), StandardCharsets.UTF_8);
+        String text =
+                new String(JsonText.pretty(JsonFields.sorted(document)), StandardCharsets.UTF_8);
         Printable.json(text).lines().map(Documents::asInKubectl).forEach(out::line);
     }
 
