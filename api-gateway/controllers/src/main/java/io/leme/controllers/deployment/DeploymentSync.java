@@ -11,6 +11,7 @@ import io.leme.machinery.apiclient.ApiRequest;
 import io.leme.machinery.apiclient.KubeObject;
 import io.leme.machinery.clock.MonotonicTime;
 import io.leme.machinery.codec.JsonEquality;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
@@ -86,12 +87,7 @@ final class DeploymentSync {
 
     private void inherit(ObjectNode set) {
         RevisionAnnotations.inherit(set, deployment);
-        ObjectNode setSpec = set.withObjectProperty("spec");
-        if (deployment.spec().has("minReadySeconds")) {
-            setSpec.set("minReadySeconds", deployment.spec().get("minReadySeconds"));
-        } else {
-            setSpec.remove("minReadySeconds");
-        }
+        JsonFields.copy(deployment.spec(), set.withObjectProperty("spec"), "minReadySeconds");
     }
 
     private void scale() {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.controllers.informer.ApiFields;
 import io.leme.controllers.owner.CountOrPercent;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.view.Condition;
 import java.math.RoundingMode;
@@ -75,9 +76,7 @@ final class BudgetStatus {
         // A `metav1.Condition` has the field `message` even if it is empty.
         ObjectNode condition =
                 Condition.of("DisruptionAllowed", allowed, reason, "").put("message", message);
-        if (status.has("observedGeneration")) {
-            condition.set("observedGeneration", status.get("observedGeneration"));
-        }
+        JsonFields.copy(status, condition, "observedGeneration");
         Condition.set(status, condition, now);
         return status;
     }

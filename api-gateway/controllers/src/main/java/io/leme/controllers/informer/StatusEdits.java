@@ -2,6 +2,7 @@ package io.leme.controllers.informer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.view.Condition;
 import java.time.Instant;
 
@@ -24,9 +25,7 @@ public final class StatusEdits {
 
     /// Copies the stored conditions of an object into a new status.
     public static void keepConditions(ObjectNode status, KubeObject object) {
-        if (object.status().has("conditions")) {
-            status.set("conditions", object.status().get("conditions").deepCopy());
-        }
+        JsonFields.copy(object.status(), status, "conditions");
     }
 
     /// Sets `observedGeneration` in a status or a condition, if the object has a generation.

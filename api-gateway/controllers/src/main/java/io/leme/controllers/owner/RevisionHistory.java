@@ -8,6 +8,7 @@ import io.leme.controllers.informer.Informer;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiException;
@@ -135,9 +136,7 @@ public final class RevisionHistory {
             labels.setAll(ofPods);
         }
         labels.put(hashLabel, hash);
-        if (set.metadata().has("annotations")) {
-            metadata.set("annotations", set.metadata().get("annotations"));
-        }
+        JsonFields.copy(set.metadata(), metadata, "annotations");
         set.reference().control(revision);
         return revision.<ObjectNode>set("data", data).put("revision", number);
     }

@@ -158,7 +158,7 @@ record ObjectVersions(
         json.put("type", type.text());
         ObjectNode reference = json.putObject("object");
         latest().map(GroupVersionKind::of)
-                .or(() -> servedKind(sources))
+                .or(() -> served(sources).map(resource -> resource.definition().kind()))
                 .ifPresent(kind ->
                         reference.put("apiVersion", kind.apiVersion()).put("kind", kind.kind()));
         JsonFields.putUnlessEmpty(reference, "group", key.resource().group());
@@ -170,10 +170,6 @@ record ObjectVersions(
         if (!readable) {
             json.put("unreadable", "a value can't be decrypted or decoded");
         }
-    }
-
-    private Optional<GroupVersionKind> servedKind(HistorySources sources) {
-        return served(sources).map(resource -> resource.definition().kind());
     }
 
     /// The resource that serves the object, if possible in the version in which it was stored.

@@ -19,6 +19,15 @@ public final class JsonFields {
         }
     }
 
+    /// Gives a field of a structure the value that it has in another one, or removes it.
+    public static void copy(JsonNode from, ObjectNode to, String field) {
+        if (from.has(field)) {
+            to.set(field, from.get(field).deepCopy());
+        } else {
+            to.remove(field);
+        }
+    }
+
     /// The value at a path of field names; a missing node if there is none.
     public static JsonNode at(JsonNode object, List<String> path) {
         JsonNode node = object;

@@ -30,6 +30,7 @@ public sealed interface StorageView permits ClaimView, VolumeView {
         return spec().path("volumeAttributesClassName").asText("");
     }
 
+    /// Objects that an old Kubernetes stored have no mode.
     default String volumeMode() {
         return spec().path("volumeMode").asText("Filesystem");
     }

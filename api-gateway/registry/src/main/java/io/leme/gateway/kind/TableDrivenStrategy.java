@@ -15,6 +15,7 @@ import io.leme.gateway.registry.ScaleView;
 import io.leme.gateway.registry.SubresourceView;
 import io.leme.machinery.codec.defaults.Defaulting;
 import io.leme.machinery.codec.schema.ObjectSchema;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.selector.LabelSelector;
@@ -101,14 +102,14 @@ final class TableDrivenStrategy implements ResourceStrategy {
         if (hasStatus && ofStatus) {
             for (String name : names(object, current)) {
                 if (!name.equals(STATUS) && !name.equals("metadata")) {
-                    SubresourceWrites.copy(current, object, name);
+                    JsonFields.copy(current, object, name);
                 }
             }
             if (row.is(KindRow.Flag.STATUS_ONLY)) {
                 SubresourceWrites.restoreMetadata(object, current);
             }
         } else if (hasStatus && !subresource.equals(PodActions.BIND)) {
-            SubresourceWrites.copy(current, object, STATUS);
+            JsonFields.copy(current, object, STATUS);
         }
         tables.gated().drop(object, current, schema);
         rules.prepareForUpdate(object, current, subresource);

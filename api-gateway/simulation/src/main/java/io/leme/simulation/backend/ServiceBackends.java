@@ -141,9 +141,8 @@ public final class ServiceBackends implements SimulatedServices {
 
     /// The first call may come before the components have started, and so waits for the informers.
     private synchronized Prepared prepared() throws InterruptedIOException {
-        Prepared known = prepared;
-        if (known != null) {
-            return known;
+        if (prepared != null) {
+            return prepared;
         }
         context.informers(ApiKind.POD, ApiKind.NODE, ApiKind.SERVICE, ApiKind.ENDPOINT_SLICE);
         context.informer(ApiKind.REPLICA_SET);
@@ -153,13 +152,9 @@ public final class ServiceBackends implements SimulatedServices {
         }
         // No webhook is asked about the gateway's writes, so an event causes no further one.
         ApiClient client = context.client(User.GATEWAY);
-        var made =
-                new Prepared(
-                        client,
-                        new StandInNotices(context.events(client, "simulation"), context.clock()));
-
-        prepared = made;
-        return made;
+        var notices = new StandInNotices(context.events(client, "simulation"), context.clock());
+        prepared = new Prepared(client, notices);
+        return prepared;
     }
 
     /// Records on a Service that the simulation has answered for its pods. A message is repeated at

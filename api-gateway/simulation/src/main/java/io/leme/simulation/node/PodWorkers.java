@@ -10,7 +10,6 @@ import io.leme.controllers.informer.ObjectIndex;
 import io.leme.machinery.apiclient.ApiClient;
 import io.leme.machinery.apiclient.ApiKind;
 import io.leme.machinery.apiclient.KubeObject;
-import io.leme.machinery.apiclient.OwnerReference;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.placement.Tolerations;
 import io.leme.machinery.view.PodPhase;
@@ -53,10 +52,9 @@ final class PodWorkers {
     private static final int SYSTEM_CRITICAL = 2_000_000_000;
 
     private static final ObjectIndex FAILED_BY_CONTROLLER =
-            new ObjectIndex(pod ->
-                    pod.asPod().is(PodPhase.FAILED)
-                            ? pod.controller().stream().map(OwnerReference::uid).toList()
-                            : List.of());
+            ObjectIndex.where(
+                    pod -> pod.asPod().is(PodPhase.FAILED) && pod.controller().isPresent(),
+                    pod -> pod.controller().orElseThrow().uid());
 
     private final ControllerContext context;
     private final Duration startDelay;

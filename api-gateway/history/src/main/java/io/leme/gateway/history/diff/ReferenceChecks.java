@@ -7,6 +7,7 @@ import io.leme.gateway.history.diff.Referents.Lookup;
 import io.leme.gateway.history.diff.UndoFindings.Fate;
 import io.leme.machinery.meta.GroupKind;
 import io.leme.machinery.meta.GroupResource;
+import io.leme.machinery.meta.JsonFields;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -157,17 +158,9 @@ record ReferenceChecks(UndoFindings findings, JsonNode old, JsonNode present, Ob
                     "the old token of the service account stays revoked; the token controller"
                             + " issues one to a Secret that has none");
         }
-        keep(ACCOUNT_UID, current, desired.withObject("/metadata/annotations"));
+        JsonFields.copy(current, desired.withObject("/metadata/annotations"), ACCOUNT_UID);
         if (desired.has("data") || present.path("data").has("token")) {
-            keep("token", present.path("data"), desired.withObjectProperty("data"));
-        }
-    }
-
-    private static void keep(String field, JsonNode from, ObjectNode to) {
-        if (from.has(field)) {
-            to.set(field, from.get(field));
-        } else {
-            to.remove(field);
+            JsonFields.copy(present.path("data"), desired.withObjectProperty("data"), "token");
         }
     }
 

@@ -3,8 +3,8 @@ package io.leme.gateway.kind.custom;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.view.Condition;
 import io.leme.machinery.view.ConditionStatus;
 import java.time.Instant;
@@ -144,7 +144,7 @@ public final class DefinitionNames {
         outline.putObject("spec")
                 .put("group", tree.at("/spec/group").asText(""))
                 .set("names", tree.at("/spec/names"));
-        SubresourceWrites.copy(tree, outline, "status");
+        JsonFields.copy(tree, outline, "status");
         return outline;
     }
 
@@ -202,12 +202,12 @@ public final class DefinitionNames {
                             .map(Name::text)
                             .toList();
             if (taken.isEmpty()) {
-                SubresourceWrites.copy(wanted, accepted, field);
+                JsonFields.copy(wanted, accepted, field);
             } else {
                 naming = CustomResourceDefinitionCondition.conflict(field, taken);
             }
         }
-        SubresourceWrites.copy(wanted, accepted, "categories");
+        JsonFields.copy(wanted, accepted, "categories");
         definition.withObjectProperty("status").set("acceptedNames", accepted);
         naming.setIn(definition, now);
         if (naming.status()) {

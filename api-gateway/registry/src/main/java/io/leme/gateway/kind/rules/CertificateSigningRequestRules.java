@@ -1,8 +1,8 @@
 package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.pki.CertificateRequest;
 import java.time.InstantSource;
@@ -17,7 +17,7 @@ public record CertificateSigningRequestRules(InstantSource clock) implements Kin
     /// The request itself never changes.
     @Override
     public void prepareForUpdate(ObjectNode request, ObjectNode current, String subresource) {
-        SubresourceWrites.copy(current, request, "spec");
+        JsonFields.copy(current, request, "spec");
         if (!subresource.isEmpty()) {
             SigningRequestStatus.prepare(
                     request,

@@ -5,9 +5,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.RuleTable;
-import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.gateway.kind.validation.VolumeValidation;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.status.FieldError;
 import io.leme.machinery.view.ReclaimPolicy;
@@ -62,7 +62,7 @@ public record PersistentVolumeRules(InstantSource clock) implements KindRules {
         ObjectNode status = volume.withObjectProperty("status");
         JsonNode before = current.path("status");
         if (!status.has(PHASE_TIME)) {
-            SubresourceWrites.copy(before, status, PHASE_TIME);
+            JsonFields.copy(before, status, PHASE_TIME);
         }
         if (!status.path("phase").equals(before.path("phase"))
                 && status.path(PHASE_TIME).equals(before.path(PHASE_TIME))) {

@@ -7,6 +7,7 @@ import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.pki.IssuedCertificates;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,7 +38,7 @@ final class SigningRequestStatus {
         ObjectNode status = request.withObjectProperty("status");
         JsonNode before = current.path("status");
         if (approval) {
-            SubresourceWrites.copy(before, status, CERTIFICATE);
+            JsonFields.copy(before, status, CERTIFICATE);
         }
         Map<String, JsonNode> earlier = conditionsByType(before);
         for (JsonNode each : status.path(CONDITIONS)) {

@@ -1,8 +1,8 @@
 package io.leme.gateway.kind.validation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.FieldError;
@@ -14,15 +14,6 @@ import java.util.function.Consumer;
 public final class SubresourceWrites {
     private SubresourceWrites() {}
 
-    /// Gives a field of a structure the value that it has in another one, or removes it.
-    public static void copy(JsonNode from, ObjectNode to, String field) {
-        if (from.has(field)) {
-            to.set(field, from.get(field).deepCopy());
-        } else {
-            to.remove(field);
-        }
-    }
-
     /// Undoes changes of all metadata that clients can write.
     public static void restoreMetadata(ObjectNode object, ObjectNode current) {
         for (String field : List.of("labels", "annotations", "finalizers", "ownerReferences")) {
@@ -31,7 +22,7 @@ public final class SubresourceWrites {
     }
 
     public static void restoreMetadata(ObjectNode object, ObjectNode current, String field) {
-        copy(current.path("metadata"), ObjectMeta.of(object).writable(), field);
+        JsonFields.copy(current.path("metadata"), ObjectMeta.of(object).writable(), field);
     }
 
     /// Runs a check that holds for this subresource only.

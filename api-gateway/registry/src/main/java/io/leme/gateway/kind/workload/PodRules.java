@@ -8,8 +8,8 @@ import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.PodAnnotationValidation;
 import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.SecurityProfileAnnotations;
-import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.ConditionStatus;
@@ -130,7 +130,7 @@ public final class PodRules implements KindRules {
         if (defaultsAfterAdmission
                 && pod.path("spec") instanceof ObjectNode spec
                 && !spec.has(RESOURCES)) {
-            SubresourceWrites.copy(current.path("spec"), spec, RESOURCES);
+            JsonFields.copy(current.path("spec"), spec, RESOURCES);
         }
     }
 

@@ -7,6 +7,7 @@ import io.leme.gateway.kind.validation.ContainerStatusValidation;
 import io.leme.gateway.kind.validation.IpAddressValidation;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.format.NameRules;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -48,7 +49,7 @@ final class PodStatusRules {
         ObjectNode status = pod.withObjectProperty("status");
         for (String field : KEPT) {
             if (!status.has(field)) {
-                SubresourceWrites.copy(current.path("status"), status, field);
+                JsonFields.copy(current.path("status"), status, field);
             }
         }
         Map<JsonNode, JsonNode> before = new HashMap<>();
@@ -56,7 +57,7 @@ final class PodStatusRules {
                 .forEach(each -> before.putIfAbsent(each.path("type"), each));
         for (JsonNode each : status.path("conditions")) {
             if (each instanceof ObjectNode condition && !condition.has(GENERATION)) {
-                SubresourceWrites.copy(
+                JsonFields.copy(
                         before.getOrDefault(each.path("type"), each), condition, GENERATION);
             }
         }

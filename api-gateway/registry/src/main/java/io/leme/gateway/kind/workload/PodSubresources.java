@@ -8,6 +8,7 @@ import io.leme.gateway.admission.pod.QosClass;
 import io.leme.gateway.kind.validation.SubresourceWrites;
 import io.leme.gateway.kind.validation.ValidatedField;
 import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.JsonFields;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.view.RestartPolicy;
@@ -80,7 +81,7 @@ final class PodSubresources {
         for (String list : PodRules.CONTAINER_LISTS) {
             JsonNode containers = pod.path("spec").path(list);
             for (int i = 0; i < containers.size(); i++) {
-                SubresourceWrites.copy(
+                JsonFields.copy(
                         wanted.path(list).path(i), (ObjectNode) containers.get(i), RESOURCES);
             }
         }
@@ -89,7 +90,7 @@ final class PodSubresources {
     /// Undoes all changes but those of one field of `spec`.
     private static void keepOnly(String field, ObjectNode pod, ObjectNode current) {
         ObjectNode spec = current.path("spec").deepCopy();
-        SubresourceWrites.copy(pod.path("spec"), spec, field);
+        JsonFields.copy(pod.path("spec"), spec, field);
         pod.set("spec", spec);
         SubresourceWrites.restoreMetadata(pod, current);
     }
