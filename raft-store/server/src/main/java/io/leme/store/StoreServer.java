@@ -335,7 +335,7 @@ public final class StoreServer implements AutoCloseable {
                         || state.follow().state().isFollower());
         node.leadership().addListener(new LeaderLog());
         // Leases expire on time, also while nothing is written.
-        tasks.paceBy(usual -> stored.leases.clock().size() > 0 ? usual : node.period(usual));
+        tasks.followPace(node.pace(), () -> stored.leases.clock().size() == 0);
         stored.leases.start(proposals, node.leadership(), tasks);
         // These count events, so they can't wait for the other metrics.
         storeMetrics.consensus(node.leadership(), proposals);

@@ -2,44 +2,71 @@ package io.leme.store.ratis;
 
 import io.leme.store.base.Ticker;
 import java.time.Duration;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
-/// Slows the periodic tasks of an idle member that is alone, because their wake-ups are nearly all
-/// that it costs. Members with peers keep their pace, which is that of heartbeats and elections.
-/// After a write, each task returns to its own period when it next runs.
+/// Delays the periodic tasks of an idle member that is alone, because their wake-ups are nearly all
+/// that it costs. The next write runs them at once. Members with peers keep their pace, which is
+/// that of heartbeats and elections.
 ///
 /// Threads: any.
-final class IdlePace {
+public final class IdlePace {
     static final Duration IDLE_AFTER = Duration.ofSeconds(3);
-    static final Duration IDLE_PERIOD = Duration.ofSeconds(1);
+    static final Duration IDLE_PERIOD = Duration.ofSeconds(2);
 
     private final Ticker ticker;
-    private final LongSupplier appliedIndex;
     private final BooleanSupplier isAtRest;
-    private long seenIndex;
+    private final Map<Runnable, Delayed> delayed = new IdentityHashMap<>();
     private long activeNanos;
 
+    private record Delayed(ScheduledExecutorService thread, Future<?> run) {}
+
     /// @param isAtRest whether the member leads alone, is healthy, and has applied all commits
-    IdlePace(Ticker ticker, LongSupplier appliedIndex, BooleanSupplier isAtRest) {
+    public IdlePace(Ticker ticker, BooleanSupplier isAtRest) {
         this.ticker = ticker;
-        this.appliedIndex = appliedIndex;
         this.isAtRest = isAtRest;
         activeNanos = ticker.nanos();
     }
 
-    /// The time until the next run of a task that usually has this period.
-    Duration period(Duration usual) {
-        boolean idle = isIdle(appliedIndex.getAsLong(), isAtRest.getAsBoolean());
-        return idle && usual.compareTo(IDLE_PERIOD) < 0 ? IDLE_PERIOD : usual;
+    /// The time until the next run of a task that usually pauses for this long.
+    public Duration pause(Duration usual) {
+        return usual.compareTo(IDLE_PERIOD) < 0 && isIdle() ? IDLE_PERIOD : usual;
     }
 
-    private synchronized boolean isIdle(long index, boolean atRest) {
-        long now = ticker.nanos();
-        if (index != seenIndex || !atRest) {
-            seenIndex = index;
-            activeNanos = now;
+    public synchronized boolean isIdle() {
+        return ticker.nanos() - activeNanos >= IDLE_AFTER.toNanos() && isAtRest.getAsBoolean();
+    }
+
+    /// Runs a task once, after the [#pause], which it returns.
+    ///
+    /// @param task the same object for all runs, because its last delayed run is remembered
+    public synchronized Duration schedule(
+            ScheduledExecutorService thread, Duration usual, Runnable task) {
+        Duration pause = pause(usual);
+        Future<?> run = thread.schedule(task, pause.toNanos(), TimeUnit.NANOSECONDS);
+        if (!pause.equals(usual)) {
+            delayed.put(task, new Delayed(thread, run));
         }
-        return now - activeNanos >= IDLE_AFTER.toNanos();
+        return pause;
+    }
+
+    /// Called for each applied entry.
+    public synchronized void wake() {
+        activeNanos = ticker.nanos();
+        try {
+            delayed.forEach((task, later) -> {
+                if (later.run.cancel(false)) {
+                    later.thread.execute(task);
+                }
+            });
+        } catch (RejectedExecutionException _) {
+            // The member is closing.
+        }
+        delayed.clear();
     }
 }

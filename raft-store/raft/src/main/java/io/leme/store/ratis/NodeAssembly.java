@@ -134,6 +134,7 @@ final class NodeAssembly {
         Duration electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
         clock = new RaftClock(electionTicker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
+        pace = new IdlePace(ticker, this::isAtRest);
 
         channels = new PeerChannels(settings, threads.calling(), traffic, state::lineage);
 
@@ -176,7 +177,6 @@ final class NodeAssembly {
         log = newLog();
         quorum = new QuorumWatchdog(server.division(), observer, clock, timeout);
         scheduling = new SchedulingDelay(tickLength(), ticker.nanos());
-        pace = new IdlePace(ticker, applied::index, this::isAtRest);
         health = newHealthMonitor(electionTimeout, electionTicker);
         health.watchLineage(() -> lineage.hasDiverged(server.division().getInfo().isLeader()));
         sickLeader = new SickLeader(leadership, health::verdict, quorum, clock, timeout);
@@ -308,17 +308,19 @@ final class NodeAssembly {
         service.onCommit(server::committed);
         service.onFlush(server.followerCommit()::leaderFlushed);
         server.installElectionTimers(clock, timeout, voter, this::mayStand);
-        server.start(observer, marker, new StickySignal("apply", ticker, pace::period));
+        server.start(observer, marker, new StickySignal("apply", ticker, pace::pause));
         confirmation.connect(server.division(), observer);
         replay.start(server.division(), applied::index);
         service.serve(
                 RepairSource.KIND, call -> RepairSource.answer(call, readIndex, server.division()));
-        supervisor.every(this::nextTick, threads.ticks(), this::checkLeadership);
-        supervisor.every(() -> pace.period(tickLength()), threads.timer(), this::checkCallers);
+        supervisor.every(this::scheduleTick, this::checkLeadership);
+        supervisor.every(
+                run -> pace.schedule(threads.timer(), tickLength(), run), this::checkCallers);
         List<Executor> watched = List.of(threads.ticks(), threads.timer(), this::afterReading);
         health.watch(Stalls.of(server.division(), applied::index, watched, threads.completions()));
         health.onVerdict(sickLeader::judged);
-        supervisor.every(() -> pace.period(health.round()), threads.health(), health::check);
+        supervisor.every(
+                run -> pace.schedule(threads.health(), health.round(), run), health::check);
     }
 
     /// The reverse of [#start]. The leadership is transferred while everything still runs.
@@ -342,10 +344,8 @@ final class NodeAssembly {
         return Duration.ofMillis(Math.clamp(millis, 1, MAX_TICK_MILLIS));
     }
 
-    private Duration nextTick() {
-        Duration pause = pace.period(tickLength());
-        scheduling.expect(pause);
-        return pause;
+    private void scheduleTick(Runnable tick) {
+        scheduling.expect(pace.schedule(threads.ticks(), tickLength(), tick));
     }
 
     private void checkLeadership() {
@@ -384,6 +384,7 @@ final class NodeAssembly {
             applied.moveTo(position);
             replay.endIfReached(position.index());
             observer.sendCommitIndex();
+            pace.wake();
         }
 
         @Override

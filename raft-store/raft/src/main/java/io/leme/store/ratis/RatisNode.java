@@ -175,9 +175,8 @@ public final class RatisNode implements AutoCloseable {
         return assembly.channels.traffic();
     }
 
-    /// As [IdlePace#period].
-    public Duration period(Duration usual) {
-        return assembly.pace.period(usual);
+    public IdlePace pace() {
+        return assembly.pace;
     }
 
     public Health health() {

@@ -1,11 +1,8 @@
 package io.leme.store.ratis;
 
 import io.leme.store.consensus.FatalErrorHandler;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,20 +51,24 @@ final class Supervisor extends ThreadGroup {
 
     /// Repeats a task until the log closes. Each pause begins when the task ends, because checks
     /// that were missed need not be made up for.
-    void every(Supplier<Duration> pause, ScheduledExecutorService thread, Runnable task) {
-        Runnable run =
-                () -> {
-                    if (closing) {
-                        return;
+    ///
+    /// @param schedule runs its argument once, after the pause
+    void every(Consumer<Runnable> schedule, Runnable task) {
+        schedule.accept(
+                new Runnable() {
+                    @Override
+                    public void run() {
+                        if (closing) {
+                            return;
+                        }
+                        try {
+                            task.run();
+                        } catch (RuntimeException e) {
+                            LOG.error("a periodic task of the log failed", e);
+                        }
+                        schedule.accept(this);
                     }
-                    try {
-                        task.run();
-                    } catch (RuntimeException e) {
-                        LOG.error("a periodic task of the log failed", e);
-                    }
-                    every(pause, thread, task);
-                };
-        var _ = thread.schedule(run, pause.get().toNanos(), TimeUnit.NANOSECONDS);
+                });
     }
 
     /// Ends the member in any case.

@@ -4,26 +4,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
 import java.time.Duration;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 class IdlePaceTest {
     private static final Duration USUAL = Duration.ofMillis(100);
 
     private final ManualTicker ticker = new ManualTicker();
-    private long appliedIndex;
     private boolean atRest = true;
-    private final IdlePace pace = new IdlePace(ticker, () -> appliedIndex, () -> atRest);
+    private final IdlePace pace = new IdlePace(ticker, () -> atRest);
 
     @Test
     void tasksRunRarelyUntilTheNextWrite() {
-        assertThat(pace.period(USUAL)).isEqualTo(USUAL);
+        assertThat(pace.pause(USUAL)).isEqualTo(USUAL);
         ticker.advance(IdlePace.IDLE_AFTER);
-        assertThat(pace.period(USUAL)).isEqualTo(IdlePace.IDLE_PERIOD);
-        assertThat(pace.period(Duration.ofMinutes(1))).hasMinutes(1);
+        assertThat(pace.pause(USUAL)).isEqualTo(IdlePace.IDLE_PERIOD);
+        assertThat(pace.pause(Duration.ofMinutes(1))).hasMinutes(1);
 
-        appliedIndex++;
+        pace.wake();
 
-        assertThat(pace.period(USUAL)).isEqualTo(USUAL);
+        assertThat(pace.pause(USUAL)).isEqualTo(USUAL);
+    }
+
+    @Test
+    void aWriteRunsADelayedTaskAtOnceAndOnlyOnce() {
+        var runs = new AtomicInteger();
+        ticker.advance(IdlePace.IDLE_AFTER);
+        try (var thread = new ScheduledThreadPoolExecutor(1)) {
+            thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+            pace.schedule(thread, USUAL, runs::incrementAndGet);
+
+            pace.wake();
+            pace.wake();
+        }
+
+        assertThat(runs).hasValue(1);
     }
 
     @Test
@@ -31,6 +47,6 @@ class IdlePaceTest {
         atRest = false;
         ticker.advance(IdlePace.IDLE_AFTER);
 
-        assertThat(pace.period(USUAL)).isEqualTo(USUAL);
+        assertThat(pace.pause(USUAL)).isEqualTo(USUAL);
     }
 }

@@ -44,16 +44,16 @@ public record MemberDisks(Path log, List<Volume> volumes) {
         return new MemberDisks(log, List.of(data, Volume.open(log.toRealPath())));
     }
 
-    /// Watches the free space until the result is closed.
+    /// Watches the free space until the result is closed. An idle member does so too, because
+    /// others may fill the disk, and its next write needs the reserve.
     public PeriodicTasks monitor(
             Applier state, RatisNode node, SpaceQuota quota, StoreExecutors threads) {
         var monitor = new DiskMonitor(volumes, state, node.space(), quota, Ticker.SYSTEM);
         quota.checkDiskWith(monitor::run);
         node.health().watchSpace(monitor::space);
         var tasks = new PeriodicTasks(threads.disks);
-        tasks.paceBy(node::period);
         tasks.submit(monitor::run);
-        tasks.schedule(CHECK, monitor::run);
+        tasks.scheduleSteadily(CHECK, monitor::run);
         return tasks;
     }
 

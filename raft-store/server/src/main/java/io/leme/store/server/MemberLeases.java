@@ -90,6 +90,9 @@ public final class MemberLeases implements LeaderView.Listener {
                 EXPIRY_CHECK,
                 () -> {
                     grace.tick();
+                    if (tasks.isIdle()) {
+                        grace.expectLateTick();
+                    }
                     if (!expiring) {
                         expire(tasks);
                     }

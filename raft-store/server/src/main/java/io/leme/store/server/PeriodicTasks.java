@@ -1,5 +1,7 @@
 package io.leme.store.server;
 
+import io.leme.store.base.Ticker;
+import io.leme.store.ratis.IdlePace;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -8,7 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,37 +21,63 @@ public final class PeriodicTasks implements AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(100);
 
     private final ScheduledExecutorService timers;
-    private final Map<Duration, List<Runnable>> byPeriod = new ConcurrentHashMap<>();
-    private volatile UnaryOperator<Duration> pace = UnaryOperator.identity();
+    private final Map<Duration, Repetition> byPeriod = new ConcurrentHashMap<>();
+    private volatile IdlePace pace = new IdlePace(Ticker.SYSTEM, () -> false);
+    private volatile BooleanSupplier mayIdle = () -> false;
     private volatile boolean closed;
 
     public PeriodicTasks(ScheduledExecutorService timers) {
         this.timers = timers;
     }
 
-    /// From now on `actual` turns each usual period into the time until the next run.
-    public void paceBy(UnaryOperator<Duration> actual) {
-        pace = actual;
+    /// From now on the pace of the member may delay the tasks, while `condition` holds.
+    public void followPace(IdlePace ofMember, BooleanSupplier condition) {
+        pace = ofMember;
+        mayIdle = condition;
+    }
+
+    /// Whether the next runs are delayed.
+    public boolean isIdle() {
+        return pace.isIdle() && mayIdle.getAsBoolean();
     }
 
     /// Runs `task` again and again, about once in `period`. Missed runs are not made up for.
     public void schedule(Duration period, Runnable task) {
-        byPeriod.computeIfAbsent(period, this::start).add(task);
+        byPeriod.computeIfAbsent(period, _ -> new Repetition(period, true).next()).tasks.add(task);
     }
 
-    private List<Runnable> start(Duration period) {
-        List<Runnable> tasks = new CopyOnWriteArrayList<>();
-        repeat(period, tasks);
-        return tasks;
+    /// As [#schedule], for a task that keeps its period on an idle member.
+    public void scheduleSteadily(Duration period, Runnable task) {
+        new Repetition(period, false).next().tasks.add(task);
     }
 
-    private void repeat(Duration period, List<Runnable> tasks) {
-        submitAfter(
-                pause(System.nanoTime(), pace.apply(period)),
-                () -> {
-                    tasks.forEach(this::run);
-                    repeat(period, tasks);
-                });
+    private final class Repetition implements Runnable {
+        private final List<Runnable> tasks = new CopyOnWriteArrayList<>();
+        private final Duration period;
+        private final boolean paced;
+
+        Repetition(Duration period, boolean paced) {
+            this.period = period;
+            this.paced = paced;
+        }
+
+        @Override
+        public void run() {
+            tasks.forEach(PeriodicTasks.this::run);
+            if (!closed) {
+                var _ = next();
+            }
+        }
+
+        Repetition next() {
+            Duration pause = pause(System.nanoTime(), period);
+            if (paced && isIdle()) {
+                var _ = pace.schedule(timers, pause, this);
+            } else {
+                submitAfter(pause, this);
+            }
+            return this;
+        }
     }
 
     /// Ends each pause at a multiple of [#STEP], so that all tasks that are due wake the thread

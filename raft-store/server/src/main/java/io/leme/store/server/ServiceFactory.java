@@ -242,7 +242,7 @@ public final class ServiceFactory {
                         state::revision,
                         node.leadership(),
                         follower.<Proposer>map(it -> it::proposeCompaction).orElse(proposer));
-        tasks.schedule(compactor.interval(), compactor::run);
+        tasks.scheduleSteadily(compactor.interval(), compactor::run);
         Alarms alarms = new Alarms(state::alarms, asCaller, node.readIndex());
         MaintenanceOperations maintenance =
                 new MaintenanceOperations(

@@ -18,6 +18,7 @@ public final class PauseGrace {
     private final Ticker ticker;
     private long lastTickNanos;
     private int ticksLeft;
+    private boolean lateOnPurpose;
 
     public PauseGrace(Ticker ticker) {
         this.ticker = ticker;
@@ -28,10 +29,18 @@ public final class PauseGrace {
     public synchronized void tick() {
         if (ticksLeft > 0) {
             ticksLeft--;
-        } else if (isTickOverdue()) {
+        } else if (!lateOnPurpose && isTickOverdue()) {
             ticksLeft = GRACE_TICKS;
         }
         lastTickNanos = ticker.nanos();
+        lateOnPurpose = false;
+    }
+
+    /// Announces that the next tick comes late on purpose. It must begin no grace, which would keep
+    /// a real pause from beginning one.
+    public synchronized void expectLateTick() {
+        ticksLeft = 0;
+        lateOnPurpose = true;
     }
 
     public synchronized boolean isActive() {

@@ -35,6 +35,18 @@ class PauseGraceTest {
         assertThat(grace.isActive()).isFalse();
     }
 
+    @Test
+    void aPauseJustAfterIdlingGetsTheWholeGrace() {
+        grace.expectLateTick();
+        tick(1, Duration.ofSeconds(2));
+        tick(PauseGrace.GRACE_TICKS - 1, Duration.ofMillis(100));
+
+        tick(1, Duration.ofSeconds(3));
+        tick(PauseGrace.GRACE_TICKS - 1, Duration.ofMillis(100));
+
+        assertThat(grace.isActive()).isTrue();
+    }
+
     private void tick(int times, Duration interval) {
         for (int i = 0; i < times; i++) {
             ticker.advance(interval);

@@ -19,7 +19,7 @@ public final class SchedulingDelay {
     private static final Duration HARMLESS = Duration.ofMillis(10);
 
     private final long[] lateNanos = new long[TICKS];
-    private long tickNanos;
+    private volatile long tickNanos;
     private int next;
     private long tickedNanos;
     private boolean ticked;
