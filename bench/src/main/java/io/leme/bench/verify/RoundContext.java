@@ -15,6 +15,7 @@ import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -23,6 +24,8 @@ import java.util.random.RandomGenerator;
 ///
 /// Clients may add latencies and violations on any thread.
 public final class RoundContext implements AutoCloseable {
+    private static final int MAX_BOUNDS_WITH_PROGRESS = 10;
+
     private final RoundPlan plan;
     private final SplittableRandom seeds;
     private final Supplier<List<? extends LocalServer>> servers;
@@ -98,8 +101,23 @@ public final class RoundContext implements AutoCloseable {
     /// Records a violation unless the condition holds within the bound.
     public void require(Guarantee guarantee, String otherwise, Condition<IOException> condition)
             throws IOException, InterruptedException {
-        if (timesOut(condition)) {
-            addViolation(guarantee, "%s", otherwise);
+        require(guarantee, otherwise, condition, _ -> false);
+    }
+
+    /// The same for work that takes longer on a busy machine. A bound in which the work has
+    /// progressed is followed by another, up to ten in all.
+    public void require(
+            Guarantee guarantee,
+            String otherwise,
+            Condition<IOException> condition,
+            LongPredicate progressedSince)
+            throws IOException, InterruptedException {
+        long from = System.nanoTime();
+        for (int bounds = 1; timesOut(condition); bounds++, from = System.nanoTime()) {
+            if (bounds == MAX_BOUNDS_WITH_PROGRESS || !progressedSince.test(from)) {
+                addViolation(guarantee, "%s", otherwise);
+                return;
+            }
         }
     }
 

@@ -130,7 +130,7 @@ final class GatewayTraffic implements SystemUnderFaults {
             String otherwise = each.gateway() + " does not serve after the last fault";
             round.require(Guarantee.LIVENESS, otherwise, () -> hasServed(each.gateway(), from));
         }
-        round.require(Guarantee.RECREATION, "none has completed", recreation::hasCheckedBoth);
+        recreation.awaitBoth();
         LongStream versions = objects.all(ConfigMapCall.class).mapToLong(ConfigMapCall::version);
         long newest = versions.reduce(0, Math::max);
         round.require(

@@ -1,16 +1,23 @@
 package io.leme.bench.verify.gateway;
 
 import io.leme.bench.verify.Guarantee;
+import io.leme.bench.verify.RoundContext;
+import io.leme.bench.verify.recording.KeySpan;
+import io.leme.bench.verify.recording.RecordedHistory.Commit;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Polling.Condition;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Deletes a namespace and a definition, and makes each again as soon as it is gone, with objects
 /// of the same names. None of these may vanish, or lose a field that was defined before its create.
@@ -40,11 +47,28 @@ record RecreationClient(GatewayCaller near, GatewayCaller far, Recording recordi
     /// The objects of a namespace or of a definition, which has this path, were checked.
     record Recreation(String holder) {}
 
-    /// Whether the namespace and the definition were checked again after their first deletion.
-    boolean hasCheckedBoth() {
+    /// Waits until the namespace and the definition were checked again after their first deletion.
+    /// One that is still due progresses while its objects are created or deleted.
+    void awaitBoth() throws IOException, InterruptedException {
+        RoundContext round = recording.round();
+        Condition<IOException> done = () -> due().findAny().isEmpty();
+        LongPredicate progressed = from -> due().allMatch(holder -> hasChangedSince(from, holder));
+        round.require(Guarantee.RECREATION, "none has completed", done, progressed);
+    }
+
+    private Stream<String> due() {
         List<String> checked = recording.all(Recreation.class).map(Recreation::holder).toList();
-        return Collections.frequency(checked, NAMESPACE) > 1
-                && Collections.frequency(checked, DEFINITION) > 1;
+        return Stream.of(NAMESPACE, DEFINITION)
+                .filter(holder -> Collections.frequency(checked, holder) < 2);
+    }
+
+    private boolean hasChangedSince(long nanos, String holder) {
+        String folder = holder.equals(NAMESPACE) ? "secrets/again/" : "verify.example/boats/";
+        KeySpan objects = KeySpan.ofPrefix("/registry/" + folder);
+        return recording
+                .since(nanos, Commit.class)
+                .flatMap(commit -> commit.events().stream())
+                .anyMatch(event -> objects.contains(event.getKv().getKey()));
     }
 
     void recreateNamespace() throws InterruptedException {
