@@ -8,6 +8,7 @@ import io.leme.bench.gateway.GatewayCommand;
 import io.leme.bench.history.HistoryRun;
 import io.leme.bench.overload.OverloadRun;
 import io.leme.bench.overload.SoakRun;
+import io.leme.bench.rig.RigCommands;
 import io.leme.bench.scale.ScaleRun;
 import io.leme.bench.workloads.DeploymentRun;
 import io.leme.common.cli.CommandLine;

@@ -216,7 +216,7 @@ record FollowCommand(CommandLine line) implements BenchCommand {
                 fill(deleted);
                 watcher.awaitEvents(deletedKeys, TIMEOUT);
                 long start = System.nanoTime();
-                long count = source.delete(deleted, deletedKeys, TIMEOUT);
+                long count = source.delete(deleted, 0, deletedKeys, TIMEOUT);
                 Trial trial = trial().put(Figure.ACKNOWLEDGED, secondsSince(start));
                 watcher.awaitEvents(2L * deletedKeys, TIMEOUT);
                 trial.put(Figure.ARRIVED, secondsSince(start));

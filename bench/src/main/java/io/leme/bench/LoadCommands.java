@@ -88,10 +88,7 @@ record LoadCommands(CommandLine line) implements BenchCommand {
                 measurement.latencyMillis(99),
                 measurement.latencyMillis(99.9),
                 measurement.latencyMillis(100));
-        long failures = measurement.failures();
-        measurement
-                .firstFailure()
-                .ifPresent(first -> System.out.printf("%d failed, first: %s%n", failures, first));
-        return failures == 0 ? 0 : 1;
+        measurement.failureText().ifPresent(System.out::println);
+        return measurement.failures() == 0 ? 0 : 1;
     }
 }

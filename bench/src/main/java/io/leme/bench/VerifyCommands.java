@@ -101,16 +101,11 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
         }
         var plan =
                 new MatrixPlan(
-                        selectedStore(),
-                        javaOptions(),
-                        line.seconds("--hold"),
-                        line.seconds("--bound"),
-                        tempDirectory(),
-                        outputDirectory());
+                        line, selectedStore(), line.seconds("--hold"), line.seconds("--bound"));
         List<MatrixFault> faults = line.choices("--faults", MatrixFault.class);
         List<VictimRole> roles = line.choices("--victims", VictimRole.class);
         MatrixReport report =
-                new FaultMatrix(plan, System.err::println)
+                new FaultMatrix(plan)
                         .run(faults.isEmpty() ? List.of(MatrixFault.values()) : faults, roles);
         String text = plan.store().title() + "; " + machine() + "\n\n" + report.markdown();
         System.out.print(text);
@@ -120,14 +115,7 @@ record VerifyCommands(CommandLine line) implements BenchCommand {
 
     int calm() throws IOException, InterruptedException {
         requireLinux();
-        var run =
-                new CalmRun(
-                        ServerProgram.leme(javaOptions()).withLastFlags(line.all("--flag")),
-                        line.seconds("--duration"),
-                        line.number("--busy-loops", 0, 1024),
-                        line.choice("--distant", VictimRole.class),
-                        line.seconds("--round-trip"));
-        return run.run(tempDirectory(), outputDirectory(), System.out::println) ? 0 : 1;
+        return new CalmRun(line).run();
     }
 
     private ServerProgram storeUnderTest() {

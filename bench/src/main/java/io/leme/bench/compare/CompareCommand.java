@@ -5,7 +5,6 @@ import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.report.HtmlPage;
-import io.leme.testbed.report.JsonLines;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.TextTable;
@@ -92,7 +91,7 @@ public record CompareCommand(CommandLine line) implements BenchCommand {
     /// Runs after each scenario, so that an interrupted run does not lose hours of measurements.
     private void save(Results results) {
         write("results.txt", text(results));
-        write("results.jsonl", JsonLines.of(results));
+        write("results.jsonl", results.jsonLines());
         write(PAGE, HtmlPage.of(results));
     }
 

@@ -67,7 +67,7 @@ record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) 
                     recordUsage(done * Loads.PUTS_PER_TXN + " keys");
                     var _ = compact(store);
                 };
-        Loads.fill(store, keys, FILLING_IN_FLIGHT).require("filling", Runnable::run, compacting);
+        Loads.fill(store, keys, FILLING_IN_FLIGHT).require("filling", compacting);
         trial.put(Figure.FILL_RATE, keys.count() * 1e9 / (System.nanoTime() - start));
         settle();
         trial.report(trial.drive(Loads.put(store, keys), ramped, trial.meter));
@@ -99,8 +99,7 @@ record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) 
         long requests = Math.max(1, keys.count() / 2 / Loads.PUTS_PER_TXN);
         Load load = Loads.batches(store, keys, (request, part) -> 2 * (part * requests + request));
         LongConsumer record = done -> recordUsage(done * Loads.PUTS_PER_TXN + " overwrites");
-        FixedCountRun.of(load, requests, FILLING_IN_FLIGHT)
-                .require("overwriting", Runnable::run, record);
+        FixedCountRun.of(load, requests, FILLING_IN_FLIGHT).require("overwriting", record);
         trial.put(
                 Figure.OVERWRITE_RATE,
                 requests * Loads.PUTS_PER_TXN * 1e9 / (System.nanoTime() - start));

@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.DoubleStream;
 
 /// Writes in an open loop while members are killed or restarted, or the leader is moved. In a
 /// closed loop, requests that a lost leader never answers would keep new ones from being sent to
@@ -50,9 +51,9 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
                     throw new IllegalStateException("no request succeeded for a minute; " + cause);
                 }
                 restart(leader);
-                gapMillis[kill] = times.longestGap(before, System.nanoTime()).toNanos() / 1e6;
+                gapMillis[kill] = times.longestGapMillis(before, System.nanoTime());
             }
-            Spread gaps = Spread.of(gapMillis);
+            Spread gaps = Spread.of(DoubleStream.of(gapMillis));
             trial.reportOnly(stop(load))
                     .put(Figure.GAP, gaps.median())
                     .put(Figure.LONGEST_GAP, gaps.greatest());
@@ -83,20 +84,13 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
             }
             calls.end();
             Thread.sleep(trial.phases.measure());
-            trial.putMillis(Figure.LONGEST_GAP, times.longestGap(start, System.nanoTime()));
+            trial.put(Figure.LONGEST_GAP, times.longestGapMillis(start, System.nanoTime()));
             stop(load)
                     .firstFailure()
                     .ifPresent(why -> progress.accept("  first put that failed: " + why));
             Measurement all = calls.result();
             long moved = all.operations() - all.failures();
-            var succeeded =
-                    new Measurement(
-                            moved,
-                            all.seconds(),
-                            all.latencyNanos(),
-                            all.failures(),
-                            all.firstFailure());
-            trial.reportOnly(succeeded)
+            trial.reportOnly(all.with(moved, all.latencyNanos()))
                     .put(Figure.CALLS, (double) all.operations())
                     .put(Figure.SUCCEEDED, (double) moved)
                     .put(Figure.P50, all.latencyMillis(50))
@@ -115,7 +109,7 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
                 progress.accept("  stopped %s of %d".formatted(member, trial.cluster.size()));
                 restart(member);
             }
-            trial.putMillis(Figure.LONGEST_GAP, times.longestGap(start, System.nanoTime()));
+            trial.put(Figure.LONGEST_GAP, times.longestGapMillis(start, System.nanoTime()));
             trial.reportRate(stop(load));
         }
     }

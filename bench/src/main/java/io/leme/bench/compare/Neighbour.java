@@ -153,7 +153,7 @@ public enum Neighbour {
             throws InterruptedException {
         var keys = new KeyGenerator("/queue/", 100_001, 20);
         Loads.putAll(connections, keys);
-        var _ = connections.delete(keys, keys.count() - 1, TIMEOUT);
+        var _ = connections.delete(keys, 0, keys.count() - 1, TIMEOUT);
         // A compaction keeps the deletions of its own revision.
         Loads.putAll(connections, OWN_KEY);
         connections.compact(connections.revision(TIMEOUT), TIMEOUT);

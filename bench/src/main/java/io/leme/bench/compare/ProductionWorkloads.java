@@ -110,7 +110,7 @@ final class ProductionWorkloads {
         var callers = new Pace.ClosedLoop(neighbour.callers, true);
         return trial -> {
             try (var own = Connections.open(trial.cluster.target(), trial.cluster.size());
-                    var jobs = new LoadDriver(new GrpcLoad(own, job), callers, trial.phases)) {
+                    var jobs = new LoadDriver(GrpcLoad.of(own, job), callers, trial.phases)) {
                 jobs.start();
                 quiet.run(trial);
                 Measurement heavy = jobs.stop();

@@ -10,7 +10,6 @@ import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.Sample;
-import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -95,10 +94,6 @@ public final class Trial {
     /// The CPU time of the servers during the measurement, as a percentage of one core.
     public double cpuPercent() {
         return 100 * meter.cpuSeconds() / meter.seconds();
-    }
-
-    Trial putMillis(Figure figure, Duration time) {
-        return put(figure, time.toNanos() / 1e6);
     }
 
     /// Adds the reported rate as a percentage of the rate without the disturbance.

@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /// The workloads of puts under watchers.
 final class WatchWorkloads {
@@ -109,7 +110,7 @@ final class WatchWorkloads {
         return trial -> {
             Measurement alone = trial.drive(puts, trial.phases, Meter.NONE);
             var events = new LongAdder();
-            var counted = new AtomicLong();
+            LongSupplier counted = trial.meter.growthOf(events::sum);
             var watchers =
                     new FutureTask<Void>(() -> {
                         while (true) {
@@ -125,16 +126,16 @@ final class WatchWorkloads {
                     });
             Thread.ofPlatform().name("bench-catch-up").start(watchers);
             try {
-                Meter counting = trial.meter.with(events::reset, () -> counted.set(events.sum()));
-                trial.report(
-                        tested.driver(puts, trial.pace, trial.phases.withWarmUpDividedBy(2))
-                                .run(counting));
+                Phases ramped = trial.phases.withWarmUpDividedBy(2);
+                trial.report(tested.driver(puts, trial.pace, ramped).run(trial.meter));
             } finally {
                 if (!watchers.cancel(true)) {
                     trial.failWith(Optional.of("watch: " + watchers.exceptionNow()));
                 }
             }
-            trial.compareWith(alone).put(Figure.PUT_RATE, trial.rate()).countAs(counted.get());
+            trial.compareWith(alone)
+                    .put(Figure.PUT_RATE, trial.rate())
+                    .countAs(counted.getAsLong());
         };
     }
 }

@@ -7,7 +7,6 @@ import io.leme.common.cli.UsageException;
 import io.leme.testbed.body.ReplicaSetPods;
 import io.leme.testbed.cluster.ServerSource;
 import io.leme.testbed.http.ApiEndpoint;
-import io.leme.testbed.report.JsonLines;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.TextTable;
@@ -52,7 +51,7 @@ public record GatewayCommand(CommandLine line) implements BenchCommand {
                 String tables = cold ? TextTable.ofSteps(results) : TextTable.of(results);
                 String added = results.machine() + System.lineSeparator() + tables;
                 write("results.txt", text.append(added));
-                write("results.jsonl", json.append(JsonLines.of(results)));
+                write("results.jsonl", json.append(results.jsonLines()));
                 System.out.print(added);
                 status = results.problems().isEmpty() ? status : 1;
             }

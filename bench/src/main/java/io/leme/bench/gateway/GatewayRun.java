@@ -31,10 +31,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.HdrHistogram.Histogram;
 
 /// Measures the scenarios of one group. The servers take turns in each round.
 record GatewayRun(CommandLine line, ResultCollector results) implements BenchCommand {
@@ -124,19 +122,12 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         try (ApiCaller lister = session.connect(1)) {
             ApiLoad load = lister.load(_ -> OutgoingRequest.get(session.pods().collection()));
             var meter = new ResourceMeter(session.server());
-            var bytes = new AtomicLong();
-            Measurement measured =
-                    load.drive(roundPhases(), counting(meter, load::receivedBytes, bytes));
+            LongSupplier bytes = meter.growthOf(load::receivedBytes);
+            Measurement measured = load.drive(roundPhases(), meter);
             Map<Figure, Double> figures = meter.figures(measured.operations());
-            figures.put(Figure.BYTES, bytes.get() / MEGABYTE / measured.seconds());
+            figures.put(Figure.BYTES, bytes.getAsLong() / MEGABYTE / measured.seconds());
             session.addSample("list", round, measured, figures);
         }
-    }
-
-    /// @param growth receives that of the count between the start and the stop of the meter
-    private static Meter counting(Meter meter, LongSupplier count, AtomicLong growth) {
-        return meter.with(
-                () -> growth.set(-count.getAsLong()), () -> growth.addAndGet(count.getAsLong()));
     }
 
     /// Updates config maps at a fixed rate. An operation is one event at one watcher, and its
@@ -156,24 +147,16 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         int count = line.number("--watchers");
         try (var watchers = NamespaceWatchers.open(session, list, count, timer)) {
             var meter = new ResourceMeter(session.server());
-            var events = new AtomicLong();
-            Meter all = counting(meter, watchers::changes, events);
+            LongSupplier events = meter.growthOf(watchers::changes);
             // Endless, because the events that arrive after the last write count too.
             latencies.open(new Phases(line.seconds("--ramp"), Phases.ENDLESS.measure()));
-            Measurement sent = new LoadDriver(updates, pace, roundPhases()).run(all);
+            Measurement sent = new LoadDriver(updates, pace, roundPhases()).run(meter);
             sent = watchers.awaitChanges(updates.successes()).map(sent::withFailure).orElse(sent);
             if (watchers.ends() > 0 || watchers.changes() > count * updates.successes()) {
                 sent = sent.withFailure("a watch has ended, or has had more events than writes");
             }
-            Histogram nanos = latencies.result().latencyNanos();
-            var seen =
-                    new Measurement(
-                            events.get(),
-                            sent.seconds(),
-                            nanos,
-                            sent.failures(),
-                            sent.firstFailure());
-            session.addSample("watch", round, seen, meter.figures(events.get()));
+            Measurement seen = sent.with(events.getAsLong(), latencies.result().latencyNanos());
+            session.addSample("watch", round, seen, meter.figures(seen.operations()));
         }
     }
 
@@ -199,15 +182,14 @@ record GatewayRun(CommandLine line, ResultCollector results) implements BenchCom
         return round -> {
             warmUp(load, watchers, "--ramp");
             var meter = new ResourceMeter(session.server());
-            var writes = new AtomicLong();
-            var ends = new AtomicLong();
-            Meter all = counting(counting(meter, load::successes, writes), watchers::ends, ends);
-            all.start();
+            LongSupplier writes = meter.growthOf(load::successes);
+            LongSupplier ends = meter.growthOf(watchers::ends);
+            meter.start();
             Measurement measured = driveUntilIdle(load, watchers, "--duration");
-            all.stop();
-            Map<Figure, Double> figures = meter.figures(writes.get());
+            meter.stop();
+            Map<Figure, Double> figures = meter.figures(writes.getAsLong());
             if (title.equals("patch")) {
-                figures.put(Figure.ENDED_WATCHES, ends.doubleValue());
+                figures.put(Figure.ENDED_WATCHES, (double) ends.getAsLong());
             }
             session.addSample(title, round, measured, figures);
         };

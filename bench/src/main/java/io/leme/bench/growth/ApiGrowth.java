@@ -161,7 +161,7 @@ public final class ApiGrowth {
         LongConsumer sent =
                 number -> System.err.println("  " + number + " of " + count + " definitions");
         FixedCountRun definitions = caller.load(i -> kind(i, bytes).define()).times(count);
-        definitions.require("a definition", Runnable::run, sent);
+        definitions.require("a definition", sent);
         while (kinds < count) {
             kind(kinds++, 0).awaitServed(caller);
         }

@@ -168,7 +168,7 @@ public final class GrowthRun {
         }
 
         double medianMillis() {
-            return Spread.of(millis.stream().mapToDouble(each -> each).toArray()).median();
+            return Spread.of(millis.stream().mapToDouble(each -> each)).median();
         }
     }
 }

@@ -18,7 +18,6 @@ import io.leme.testbed.load.GrpcLoad;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
 import io.leme.testbed.load.Loads;
-import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
@@ -40,7 +39,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /// The rows of a store, each on a cluster of one member.
-public final class StoreGrowth {
+public record StoreGrowth(Connections connections, Closer closer) {
     public static final List<GrowthRow<StoreGrowth>> ROWS =
             List.of(
                     bystanders("put", 20_000, "keys", StoreGrowth::put),
@@ -71,14 +70,6 @@ public final class StoreGrowth {
     /// The wait after large puts, so that their background work does not slow the timed request.
     private static final Duration BACKGROUND_WORK = Duration.ofMillis(300);
 
-    private final Connections connections;
-    private final Closer closer;
-
-    private StoreGrowth(Connections connections, Closer closer) {
-        this.connections = connections;
-        this.closer = closer;
-    }
-
     /// Runs a program in temporary directories below `parent`.
     public static GrowthRun.Contender<StoreGrowth> contender(ServerProgram program, Path parent) {
         ServerProgram roomy = program.with("--quota-backend-bytes=" + (8L << 30));
@@ -100,7 +91,7 @@ public final class StoreGrowth {
         Load puts = Loads.put(connections, fill(size, 100));
         return () -> {
             long before = revision();
-            Load next = new GrpcLoad(connections, (_, i, done) -> puts.start(0, before + i, done));
+            Load next = GrpcLoad.of(connections, (_, i, done) -> puts.start(0, before + i, done));
             long nanos = time(() -> send(next, PUTS));
             checkCount("revisions", revision() - before, PUTS);
             return nanos;
@@ -293,10 +284,7 @@ public final class StoreGrowth {
     }
 
     private void delete(KeyGenerator keys, int from, int end) {
-        var request =
-                DeleteRangeRequest.newBuilder().setKey(keys.at(from)).setRangeEnd(keys.at(end));
-        long deleted = connections.kv(TIMEOUT).deleteRange(request.build()).getDeleted();
-        checkCount("deleted keys", deleted, end - from);
+        checkCount("deleted keys", connections.delete(keys, from, end, TIMEOUT), end - from);
     }
 
     private static void send(Load load, int count) throws InterruptedException {

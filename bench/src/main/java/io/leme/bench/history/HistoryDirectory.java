@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
 
 /// A directory with the data of a `leme up` whose store has a long history.
 ///
@@ -27,8 +26,7 @@ record HistoryDirectory(Path root, List<String> javaOptions) {
     private static final int DEPLOYMENTS_PER_NAMESPACE = 10;
 
     /// Writes the history, unless the directory has it from an earlier run.
-    WrittenHistory prepare(WrittenHistory.Size plan, Consumer<String> progress)
-            throws IOException, InterruptedException {
+    WrittenHistory prepare(WrittenHistory.Size plan) throws IOException, InterruptedException {
         Path description = root.resolve("history.json");
         if (Files.exists(description)) {
             WrittenHistory kept = JSON.readValue(description.toFile(), WrittenHistory.class);
@@ -41,7 +39,7 @@ record HistoryDirectory(Path root, List<String> javaOptions) {
             throw new IOException(root + " has a history that was not finished; delete it");
         }
         Files.createDirectories(root);
-        WrittenHistory written = write(plan, templates(plan), progress);
+        WrittenHistory written = write(plan, templates(plan));
         JSON.writeValue(description.toFile(), written);
         return written;
     }
@@ -75,14 +73,13 @@ record HistoryDirectory(Path root, List<String> javaOptions) {
     }
 
     /// Runs the store in this process, without the gateway, the network and syncs of the log.
-    private WrittenHistory write(
-            WrittenHistory.Size plan, List<StoredPods> templates, Consumer<String> progress)
+    private WrittenHistory write(WrittenHistory.Size plan, List<StoredPods> templates)
             throws IOException, InterruptedException {
         try (StoreServer store =
                 StoreServer.start(
                         storeSettings(),
                         (reason, cause) ->
-                                progress.accept("the store halts: " + reason + ": " + cause))) {
+                                System.err.println("the store halts: " + reason + ": " + cause))) {
             store.ready().get();
             try (LemeClient client =
                     LemeClient.builder()
@@ -90,7 +87,7 @@ record HistoryDirectory(Path root, List<String> javaOptions) {
                             .executor(Runnable::run)
                             .requestTimeout(Duration.ofMinutes(1))
                             .build()) {
-                return new HistoryWriter(client, plan, templates).write(progress);
+                return new HistoryWriter(client, plan, templates).write();
             }
         } catch (ExecutionException e) {
             throw new IOException("the store did not get ready: " + e.getCause(), e);

@@ -12,6 +12,7 @@ import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiResponse;
 import io.leme.testbed.http.ObjectHead;
 import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.SpreadTable;
 import io.leme.testbed.report.TextTable;
 import java.io.IOException;
@@ -49,7 +50,7 @@ public record HistoryRun(CommandLine line) implements BenchCommand {
                             ? kept.get()
                             : closer.add(DataDirectory.create(tempDirectory())).path();
             var directory = new HistoryDirectory(root.toAbsolutePath(), javaOptions());
-            WrittenHistory history = directory.prepare(size, System.err::println);
+            WrittenHistory history = directory.prepare(size);
             LocalApiServer server = closer.add(directory.start());
             SpreadTable times = measure(closer.add(server.endpoint().connect()), history);
             long resident = server.largestResidentBytes();
@@ -60,18 +61,14 @@ public record HistoryRun(CommandLine line) implements BenchCommand {
             System.out.printf(
                     "%s; %s, written in %,d s%n", machine(), load, history.writingSeconds());
             System.out.print(times.text());
+            var totals = new ResultCollector(_ -> {});
             double ratio = times.spread(PAST).median() / times.spread(PRESENT).median();
-            System.out.print(
-                    TextTable.layOut(
-                            List.of(
-                                    SpreadTable.row("past list / present list", ratio),
-                                    SpreadTable.row(
-                                            "history, MB", history.historyBytes() / MEBIBYTE),
-                                    SpreadTable.row("disk, MB", disk / MEBIBYTE),
-                                    SpreadTable.row("resident memory, MB", resident / MEBIBYTE),
-                                    SpreadTable.row(
-                                            "live heap, MB",
-                                            heap < 0 ? Double.NaN : heap / MEBIBYTE))));
+            totals.measure("past list / present list", ratio);
+            totals.measure("history, MB", history.historyBytes() / MEBIBYTE);
+            totals.measure("disk, MB", disk / MEBIBYTE);
+            totals.measure("resident memory, MB", resident / MEBIBYTE);
+            totals.measure("live heap, MB", heap < 0 ? Double.NaN : heap / MEBIBYTE);
+            System.out.print(TextTable.ofColumns(List.of(totals.row())));
         }
         return 0;
     }

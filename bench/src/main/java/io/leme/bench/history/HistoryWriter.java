@@ -20,7 +20,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /// Writes a history, one revision with its author for each change. So many writes are in flight
@@ -61,7 +60,7 @@ final class HistoryWriter {
                         Collections.nCopies(plan.pods(), CompletableFuture.completedFuture(0)));
     }
 
-    WrittenHistory write(Consumer<String> progress) throws IOException, InterruptedException {
+    WrittenHistory write() throws IOException, InterruptedException {
         for (int slot = 0; slot < pods.length; slot++) {
             create(slot);
         }
@@ -72,7 +71,7 @@ final class HistoryWriter {
             change();
             if (written - reported >= PROGRESS_CHANGES) {
                 reported = written;
-                progress.accept("%,d of %,d changes".formatted(written, plan.changes()));
+                System.err.println("%,d of %,d changes".formatted(written, plan.changes()));
             }
         }
         Moment last = flush();

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
 
@@ -29,7 +31,7 @@ final class OrdinaryWork implements AutoCloseable {
     private final ApiCaller watcher;
     private final WatchQueue events = new WatchQueue();
     private final CountDownLatch stop = new CountDownLatch(1);
-    private final Thread thread;
+    private final ExecutorService thread = Executors.newSingleThreadExecutor();
     private final Map<String, Histogram> nanosOfSteps = new HashMap<>();
     private final List<String> errors = new ArrayList<>();
 
@@ -40,7 +42,7 @@ final class OrdinaryWork implements AutoCloseable {
         this.watcher = user.caller().endpoint().connect();
         new ApiWatch(watcher, 0, OutgoingRequest.get(user.path("configmaps")), events)
                 .startAfter(version);
-        this.thread = Thread.ofPlatform().name("ordinary-user").daemon().start(this::work);
+        thread.execute(this::work);
     }
 
     /// The latency of the slowest of create, event and get.
@@ -105,12 +107,7 @@ final class OrdinaryWork implements AutoCloseable {
     @Override
     public void close() {
         stop.countDown();
-        try {
-            thread.join();
-        } catch (InterruptedException e) {
-            thread.interrupt();
-            Thread.currentThread().interrupt();
-        }
+        thread.close();
         watcher.close();
     }
 }

@@ -8,11 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Assembles a container image from programs of the host. Each image has BusyBox.
 final class ImageBuilder {
@@ -57,9 +55,7 @@ final class ImageBuilder {
                         .findFirst()
                         .orElseThrow(
                                 () -> new IOException("cannot find the extensions of iptables"));
-        try (Stream<Path> files = Files.list(extensions)) {
-            add("usr/lib/xtables", files.toList());
-        }
+        add("usr/lib/xtables", DurableFiles.children(extensions));
         return this;
     }
 
@@ -100,34 +96,21 @@ final class ImageBuilder {
         SystemCommand.run(
                 "tar", "-cf", layer.toString(), "--mode=a+rX", "-C", root.toString(), ".");
         String digest = SystemCommand.output("sha256sum", layer.toString()).split(" ")[0];
-        JSON.writeValue(
-                work.resolve("config.json").toFile(),
-                Map.of(
-                        "os",
-                        "linux",
-                        "architecture",
-                        System.getProperty("os.arch").replace("aarch64", "arm64"),
-                        "rootfs",
-                        Map.of("type", "layers", "diff_ids", List.of("sha256:" + digest)),
-                        "config",
-                        Map.of(
-                                "Entrypoint",
-                                entryPoint,
-                                "Env",
-                                List.of(
-                                        "PATH=/usr/local/bin:/bin",
-                                        "LD_LIBRARY_PATH=/usr/lib",
-                                        "XTABLES_LIBDIR=/usr/lib/xtables"))));
-        JSON.writeValue(
-                work.resolve("manifest.json").toFile(),
-                List.of(
-                        Map.of(
-                                "Config",
-                                "config.json",
-                                "RepoTags",
-                                List.of(name),
-                                "Layers",
-                                List.of("layer.tar"))));
+        String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
+        Files.writeString(
+                work.resolve("config.json"),
+                """
+                {"os":"linux","architecture":"%s","rootfs":{"type":"layers","diff_ids":[
+                "sha256:%s"]},"config":{"Entrypoint":%s,"Env":["PATH=/usr/local/bin:/bin",
+                "LD_LIBRARY_PATH=/usr/lib","XTABLES_LIBDIR=/usr/lib/xtables"]}}
+                """
+                        .formatted(architecture, digest, JSON.writeValueAsString(entryPoint)));
+        Files.writeString(
+                work.resolve("manifest.json"),
+                """
+                [{"Config":"config.json","RepoTags":["%s"],"Layers":["layer.tar"]}]
+                """
+                        .formatted(name));
         SystemCommand.run(
                 "tar",
                 "-cf",

@@ -14,13 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /// A control plane and two workers, each with containerd, a kubelet and kube-proxy.
-public final class Rig implements AutoCloseable {
+final class Rig implements AutoCloseable {
     /// BusyBox and curl. By default it answers on port 8080 with the name of its pod.
-    public static final String WEB_IMAGE = "rig.invalid/web:1";
+    static final String WEB_IMAGE = "rig.invalid/web:1";
 
     /// As in `containerd.toml`.
     static final String PAUSE_IMAGE = "rig.invalid/pause:1";
@@ -37,10 +36,9 @@ public final class Rig implements AutoCloseable {
     private final Map<Machine, ServerProcess> kubelets = new HashMap<>();
     private final Closer closer;
 
-    private Rig(RigSettings settings, Consumer<String> progress, Closer closer)
-            throws IOException, InterruptedException {
+    private Rig(RigSettings settings, Closer closer) throws IOException, InterruptedException {
         this.closer = closer;
-        progress.accept("starting the machines");
+        System.err.println("starting the machines");
         Path directory = closer.add(RigDirectory.create(settings.directory())).path();
         control = closer.add(Machine.boot("control-plane", SUBNET + 10, directory));
         control.createNetwork();
@@ -56,15 +54,15 @@ public final class Rig implements AutoCloseable {
         }
         controlPlane = new RigControlPlane(control, replicas, settings);
         if (settings.controlPlane() == RigControlPlane.Kind.KUBEADM) {
-            startStaticPods(settings, progress);
+            startStaticPods(settings);
         } else {
-            progress.accept("starting the control plane");
+            System.err.println("starting the control plane");
             String join = controlPlane.start();
-            progress.accept("assembling the images");
+            System.err.println("assembling the images");
             buildImages(imageOf("daemonset/kube-proxy"), imageOf("deployment/coredns"), settings);
-            joinWorkers(join, progress);
+            joinWorkers(join);
         }
-        progress.accept("waiting for the pod network, kube-proxy and DNS");
+        System.err.println("waiting for the pod network, kube-proxy and DNS");
         if (settings.network().isPresent()) {
             Files.copy(settings.network().get(), directory.resolve("network.yaml"));
             kubectl("apply -f /rig/network.yaml");
@@ -78,14 +76,12 @@ public final class Rig implements AutoCloseable {
     }
 
     /// Returns when the workers and the add-ons are ready.
-    public static Rig start(RigSettings settings, Consumer<String> progress)
-            throws IOException, InterruptedException {
+    static Rig start(RigSettings settings) throws IOException, InterruptedException {
         settings.check();
-        return Startup.run(closer -> new Rig(settings, progress, closer));
+        return Startup.run(closer -> new Rig(settings, closer));
     }
 
-    private void startStaticPods(RigSettings settings, Consumer<String> progress)
-            throws IOException, InterruptedException {
+    private void startStaticPods(RigSettings settings) throws IOException, InterruptedException {
         // In the place of a load balancer, clients try the addresses of this name in turn.
         controlPlane.configureKubeadm("controlPlaneEndpoint: " + API_HOST);
         for (Machine machine : machines()) {
@@ -93,12 +89,12 @@ public final class Rig implements AutoCloseable {
                 machine.run("sh -c", "echo $0 $1 >>/etc/hosts", server.address(), API_HOST);
             }
         }
-        progress.accept("assembling the images");
+        System.err.println("assembling the images");
         for (String name : settings.controlPlane().programs()) {
             new ImageBuilder(images()).program(name).build(kubeadmImage(name));
         }
         buildImages(kubeadmImage("kube-proxy"), kubeadmImage("coredns"), settings);
-        progress.accept("running kubeadm init");
+        System.err.println("running kubeadm init");
         new RigNode(control).start("kubeadm init --config /rig/kubeadm.yaml --skip-phases addon");
         control.run("cp /etc/kubernetes/admin.conf /rig/kubeconfig");
         String upload =
@@ -108,8 +104,7 @@ public final class Rig implements AutoCloseable {
         joinWorkers(
                 controlPlane.finishKubeadm()
                         + " --control-plane --certificate-key "
-                        + upload.lines().toList().getLast(),
-                progress);
+                        + upload.lines().toList().getLast());
         kubectl("taint nodes --all node-role.kubernetes.io/control-plane-");
     }
 
@@ -118,11 +113,10 @@ public final class Rig implements AutoCloseable {
                 "sh -c", "kubeadm config images list --config /rig/kubeadm.yaml | grep /$0:", name);
     }
 
-    private void joinWorkers(String command, Consumer<String> progress)
-            throws IOException, InterruptedException {
+    private void joinWorkers(String command) throws IOException, InterruptedException {
         keepConntrackLimits();
         for (Machine worker : workers) {
-            progress.accept("joining " + worker.name());
+            System.err.println("joining " + worker.name());
             kubelets.put(worker, new RigNode(worker).start(command));
         }
     }
@@ -224,22 +218,8 @@ public final class Rig implements AutoCloseable {
     }
 
     /// Has `enter.sh`, and a folder with the logs of each machine.
-    public Path directory() {
+    Path directory() {
         return control.rig();
-    }
-
-    /// A line with the name and the address of each machine.
-    public List<String> addresses() {
-        return machines().stream()
-                .map(each -> "%-14s %s".formatted(each.name(), each.address()))
-                .toList();
-    }
-
-    /// Runs a command on the control plane's machine, with the streams of this process.
-    ///
-    /// @return its exit status
-    public int run(List<String> command) throws IOException, InterruptedException {
-        return new ProcessBuilder(control.entering(command)).inheritIO().start().waitFor();
     }
 
     @Override

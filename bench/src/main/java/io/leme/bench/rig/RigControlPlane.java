@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 
 /// The servers of a rig's control plane. They run as processes on a machine that is no node, or on
 /// replicas for which that machine is the load balancer.
-public final class RigControlPlane implements ProcessGroup {
+final class RigControlPlane implements ProcessGroup {
     private static final String POD_NETWORK = "10.244.0.0/16";
     private static final String WORKERS = "--workers --cluster-cidr " + POD_NETWORK;
     private static final Pattern JOIN = Pattern.compile("(kubeadm join \\S+ --token .*)\n");
@@ -29,7 +29,7 @@ public final class RigControlPlane implements ProcessGroup {
     private final Map<String, ServerProcess> servers = new LinkedHashMap<>();
 
     /// Who serves the API, and who runs the controllers and the scheduler.
-    public enum Kind {
+    enum Kind {
         LEME,
         /// Leme on three further machines, behind a load balancer.
         REPLICATED,
@@ -144,14 +144,13 @@ public final class RigControlPlane implements ProcessGroup {
 
     /// Returns when Leme's own controllers and scheduler stand by.
     private void startControllers() throws IOException, InterruptedException {
+        ServerProcess leme = Objects.requireNonNull(servers.get("leme"));
         for (String name : Kind.MIXED.programs()) {
             launch(name, Machine.words(name + " --kubeconfig /rig/kubeconfig --secure-port 0"))
                     .awaitReady(
                             name,
                             Polling.NORMAL,
-                            () ->
-                                    Files.readString(server("leme").log())
-                                            .contains(name + " stands by"));
+                            () -> leme.logText().contains(name + " stands by"));
         }
     }
 
@@ -227,12 +226,9 @@ public final class RigControlPlane implements ProcessGroup {
     }
 
     private ServerProcess launch(String name, List<String> command) throws IOException {
-        servers.put(name, machine.start(name, command));
-        return server(name);
-    }
-
-    private ServerProcess server(String name) {
-        return Objects.requireNonNull(servers.get(name), name);
+        ServerProcess server = machine.start(name, command);
+        servers.put(name, server);
+        return server;
     }
 
     /// Sends SIGKILL to all servers. [#start] can restart [Kind#LEME] and [Kind#MIXED].

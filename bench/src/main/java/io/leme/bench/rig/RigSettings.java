@@ -14,14 +14,14 @@ import java.util.stream.Stream;
 /// @param images further archives for the workers
 /// @param javaOptions for Leme
 /// @param directory the parent of the rig's directory
-public record RigSettings(
+record RigSettings(
         RigControlPlane.Kind controlPlane,
         Optional<Path> network,
         List<Path> images,
         List<String> javaOptions,
         Path directory) {
     /// @throws IOException with all that is missing
-    public void check() throws IOException {
+    void check() throws IOException {
         List<String> problems = new ArrayList<>(RigHost.obstacles());
         List<String> missing = RigHost.missingPrograms(controlPlane.programs());
         if (!missing.isEmpty()) {

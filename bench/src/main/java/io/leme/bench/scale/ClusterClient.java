@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 
 /// One user with its own connection, which speaks protobuf. Like client-go, it repeats a request
 /// that gets 429, so a refusal shows in the latency of the call.
@@ -117,13 +116,16 @@ record ClusterClient(ApiCaller caller, Observations seen, Consumer<String> progr
                                 done.failed(e);
                             }
                         });
-        LongConsumer report =
-                done -> progress.accept(String.format(ROOT, "  %s: %,d of %,d", what, done, count));
         try {
-            new FixedCountRun(count, width, sender).require(what, Runnable::run, report);
+            new FixedCountRun(count, width, sender)
+                    .require(what, done -> report(what, done, count));
         } catch (IllegalStateException e) {
             throw new IOException(Objects.requireNonNullElse(e.getCause(), e).getMessage(), e);
         }
+    }
+
+    void report(String what, long done, long count) {
+        progress.accept(String.format(ROOT, "  %s: %,d of %,d", what, done, count));
     }
 
     /// Runs a part of the benchmark, and adds what all clients have observed to its findings.

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.net.URLEncoder;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -60,10 +59,7 @@ record PodAudit(ClusterClient admin, PodSlots slots, ResultCollector found) {
             bytes += page.bytes();
             token = page.continueToken();
             if (pages % PAGES_PER_PROGRESS == 0) {
-                admin.progress()
-                        .accept(
-                                String.format(
-                                        Locale.ROOT, "  listed: %,d of %,d", listed, slots.size()));
+                admin.report("listed", listed, slots.size());
             }
         }
         found.count("pods listed by pages", listed);

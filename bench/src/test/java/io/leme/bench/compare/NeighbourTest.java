@@ -46,7 +46,7 @@ class NeighbourTest {
                 var connections = Connections.open(cluster.target(), 1);
                 var closer = new Closer()) {
             for (Neighbour each : EnumSet.complementOf(EnumSet.of(Neighbour.NOBODY))) {
-                var job = new GrpcLoad(connections, each.prepare(connections, closer));
+                var job = GrpcLoad.of(connections, each.prepare(connections, closer));
                 assertThat(FixedCountRun.of(job, 2, 1).measure(Meter.NONE).firstFailure())
                         .as(each.word())
                         .isEmpty();

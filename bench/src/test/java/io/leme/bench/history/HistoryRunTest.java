@@ -26,10 +26,10 @@ class HistoryRunTest {
 
         assertThat(output).containsPattern("list at a past moment, ms +[\\d.]*[1-9]");
         var directory = new HistoryDirectory(root, List.of("-XX:+NoServerStartsWithThis"));
-        WrittenHistory written = directory.prepare(new WrittenHistory.Size(10, 200, 10), _ -> {});
+        WrittenHistory written = directory.prepare(new WrittenHistory.Size(10, 200, 10));
         assertThat(written.lastRevision() - written.firstRevision()).isBetween(200L, 201L);
         assertThat(written.historyBytes() / 200).isBetween(2_300L, 3_500L);
-        assertThatThrownBy(() -> directory.prepare(new WrittenHistory.Size(10, 300, 10), _ -> {}))
+        assertThatThrownBy(() -> directory.prepare(new WrittenHistory.Size(10, 300, 10)))
                 .hasMessageContaining("has another history");
     }
 }

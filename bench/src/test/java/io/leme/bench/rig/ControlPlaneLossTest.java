@@ -54,8 +54,7 @@ class ControlPlaneLossTest {
                                 Optional.empty(),
                                 List.of(),
                                 ShortLivedJvm.options(),
-                                directory),
-                        System.out::println);
+                                directory));
         StoryApplication.deploy(rig);
         for (Machine worker : rig.workers) {
             awaitKubelets(() ->

@@ -69,8 +69,7 @@ class KubeadmTakeoverTest {
         rig =
                 Rig.start(
                         new RigSettings(
-                                kind, Optional.empty(), List.of(archive), List.of(), directory),
-                        System.out::println);
+                                kind, Optional.empty(), List.of(archive), List.of(), directory));
         image = rig.control.run("ctr -n k8s.io images list -q name~=leme:");
         StoryApplication.deploy(rig);
         for (Machine worker : rig.workers) {

@@ -53,8 +53,7 @@ class RealClusterStoryTest {
                                 paths("leme.rig.network").findFirst(),
                                 paths("leme.rig.images").toList(),
                                 ShortLivedJvm.options(),
-                                directory),
-                        System.out::println);
+                                directory));
         first = rig.workers.getFirst();
         second = rig.workers.getLast();
         StoryApplication.deploy(rig);

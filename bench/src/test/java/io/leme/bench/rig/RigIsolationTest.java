@@ -76,7 +76,7 @@ class RigIsolationTest {
                         List.of(),
                         directory);
 
-        assertThatThrownBy(() -> Rig.start(settings, _ -> {}))
+        assertThatThrownBy(() -> Rig.start(settings))
                 .hasMessageContainingAll("no file net.yaml", "no file net.tar");
         assertThat(directory).isEmptyDirectory();
     }

@@ -1,5 +1,7 @@
 package io.leme.bench.verify.matrix;
 
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.LocalCluster;
@@ -18,17 +20,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Saturates three healthy members, and counts their reactions to faults that they do not have.
-///
-/// @param roundTrip between the distant member and the others
-public record CalmRun(
-        ServerProgram store,
-        Duration duration,
-        int busyLoops,
-        VictimRole distant,
-        Duration roundTrip) {
+public record CalmRun(CommandLine line) implements BenchCommand {
     private static final List<String> REACTIONS =
             List.of(
                     "etcd_server_leader_changes_seen_total",
@@ -39,40 +33,44 @@ public record CalmRun(
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 256;
 
-    /// @return whether puts have succeeded, and each member reports that it has not reacted
-    public boolean run(Path directory, Path output, Consumer<String> report)
-            throws IOException, InterruptedException {
-        ServerProgram compacting = store.with("--auto-compaction-retention=1m");
-        try (var data = DataDirectory.create(directory);
+    /// @return 0 if puts have succeeded, and each member reports that it has not reacted
+    public int run() throws IOException, InterruptedException {
+        Duration duration = line.seconds("--duration");
+        int busyLoops = line.number("--busy-loops", 0, 1024);
+        VictimRole distant = line.choice("--distant", VictimRole.class);
+        Duration roundTrip = line.seconds("--round-trip");
+        ServerProgram compacting =
+                ServerProgram.leme(javaOptions())
+                        .withLastFlags(line.all("--flag"))
+                        .with("--auto-compaction-retention=1m");
+        try (var data = DataDirectory.create(tempDirectory());
                 var cluster = LocalCluster.start(compacting, 3, data.path(), Network.FAULTY)) {
-            moveAway(cluster);
+            moveAway(cluster, distant, roundTrip);
             double[] before = REACTIONS.stream().mapToDouble(name -> sum(cluster, name)).toArray();
-            report.accept("Saturating three members for " + duration.toSeconds() + " s");
-            Measurement puts = saturate(cluster);
-            report.accept(
-                    "%.0f puts per second, %d failed%s"
-                            .formatted(
-                                    puts.perSecond(),
-                                    puts.failures(),
-                                    puts.firstFailure().map(": "::concat).orElse("")));
+            System.out.println("Saturating three members for " + duration.toSeconds() + " s");
+            Measurement puts = saturate(cluster, busyLoops, Phases.of(duration));
+            String failure = puts.firstFailure().map(": "::concat).orElse("");
+            System.out.printf(
+                    "%.0f puts per second, %d failed%s%n",
+                    puts.perSecond(), puts.failures(), failure);
             boolean calm = puts.operations() > 0;
             for (int i = 0; i < before.length; i++) {
                 double count = sum(cluster, REACTIONS.get(i)) - before[i];
-                report.accept(
-                        REACTIONS.get(i)
-                                + ": "
-                                + (Double.isNaN(count)
-                                        ? "a member does not report it"
-                                        : "%+.0f".formatted(count)));
+                String text =
+                        Double.isNaN(count)
+                                ? "a member does not report it"
+                                : "%+.0f".formatted(count);
+                System.out.println(REACTIONS.get(i) + ": " + text);
                 calm &= count == 0;
             }
-            report.accept(
-                    calm ? "Passed" : "Failed. Logs: " + data.copyLogsTo(output.resolve("calm")));
-            return calm;
+            Path logs = outputDirectory().resolve("calm");
+            System.out.println(calm ? "Passed" : "Failed. Logs: " + data.copyLogsTo(logs));
+            return calm ? 0 : 1;
         }
     }
 
-    private void moveAway(LocalCluster cluster) throws InterruptedException {
+    private static void moveAway(LocalCluster cluster, VictimRole distant, Duration roundTrip)
+            throws InterruptedException {
         LocalMember leader = cluster.awaitLeader();
         LocalMember far = distant == VictimRole.LEADER ? leader : cluster.others(leader).getFirst();
         for (LocalMember near : cluster.others(far)) {
@@ -81,7 +79,8 @@ public record CalmRun(
         }
     }
 
-    private Measurement saturate(LocalCluster cluster) throws InterruptedException {
+    private static Measurement saturate(LocalCluster cluster, int busyLoops, Phases phases)
+            throws InterruptedException {
         try (var closer = new Closer()) {
             for (int i = 0; i < busyLoops; i++) {
                 Thread.ofPlatform()
@@ -95,11 +94,7 @@ public record CalmRun(
             }
             var connections = closer.add(Connections.open(cluster.target(), CONNECTIONS));
             Load puts = Loads.put(connections, new KeyGenerator("calm/", KEYS, VALUE_BYTES));
-            return new LoadDriver(
-                            puts,
-                            new Pace.ClosedLoop(IN_FLIGHT),
-                            new Phases(Duration.ZERO, duration))
-                    .run();
+            return new LoadDriver(puts, new Pace.ClosedLoop(IN_FLIGHT), phases).run();
         }
     }
 

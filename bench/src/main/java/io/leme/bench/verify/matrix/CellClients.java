@@ -102,8 +102,7 @@ final class CellClients implements AutoCloseable {
                                         new Events()));
         servers.require("the watch is not created", watcher.created()::isDone);
         long lease = writer.leases().grant(LEASE_TTL.toSeconds()).id();
-        closer.add(
-                connect().leases().keepAlive(lease, new Renewals(timesOf(Client.LEASE), losses)));
+        closer.add(connect().leases().keepAlive(lease, new Renewals()));
         ExecutorService requests = Executors.newVirtualThreadPerTaskExecutor();
         closer.add("requests", requests::shutdownNow);
         var timer = closer.add(Executors.newSingleThreadScheduledExecutor());
@@ -236,21 +235,13 @@ final class CellClients implements AutoCloseable {
     }
 
     /// Counts each renewal as a request that is due a third of the time to live after the last.
-    private static final class Renewals implements LeaseListener {
-        private final RequestTimes times;
-        private final Set<String> losses;
-        private Request next;
-
-        Renewals(RequestTimes times, Set<String> losses) {
-            this.times = times;
-            this.losses = losses;
-            this.next = times.add(System.nanoTime());
-        }
+    private final class Renewals implements LeaseListener {
+        private Request next = timesOf(Client.LEASE).add(System.nanoTime());
 
         @Override
         public void onRenewed(long ttlSeconds) {
             next.succeed(System.nanoTime());
-            next = times.add(System.nanoTime() + LEASE_TTL.toNanos() / 3);
+            next = timesOf(Client.LEASE).add(System.nanoTime() + LEASE_TTL.toNanos() / 3);
         }
 
         @Override

@@ -3,13 +3,13 @@ package io.leme.bench.verify.matrix;
 import io.leme.client.error.StoreException;
 import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /// Runs the cells one after the other, on the same servers for as long as these are whole.
-public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
+public record FaultMatrix(MatrixPlan plan) {
     /// The state in which a cell leaves its servers.
     private enum Reuse {
         POSSIBLE,
@@ -38,13 +38,13 @@ public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
         int total = cells.size();
         boolean diskImages = cells.stream().anyMatch(cell -> cell.fault == MatrixFault.FULL_DISK);
         while (!cells.isEmpty()) {
-            progress.accept("Starting three members and a gateway");
-            try (var data = DataDirectory.create(plan.directory());
+            System.err.println("Starting three members and a gateway");
+            try (var data = DataDirectory.create(plan.tempDirectory());
                     var servers = MatrixServers.start(plan, diskImages, data.path())) {
                 Reuse reuse = Reuse.POSSIBLE;
                 for (int done = 0; reuse == Reuse.POSSIBLE && !cells.isEmpty(); done++) {
                     Cell cell = cells.remove();
-                    progress.accept("%d of %d: %s".formatted(total - cells.size(), total, cell));
+                    System.err.println("%d of %d: %s".formatted(total - cells.size(), total, cell));
                     reuse = run(cell, servers, data, report);
                     if (reuse == Reuse.CLIENTS_SCATTERED && done > 0) {
                         cells.addFirst(cell);
@@ -67,16 +67,17 @@ public record FaultMatrix(MatrixPlan plan, Consumer<String> progress) {
             }
             CellResult result = measured.get();
             report.add(result);
-            progress.accept("  " + result.row() + " " + result.service().details());
+            System.err.println("  " + result.row() + " " + result.service().details());
             whole = result.aftermath() instanceof Aftermath.Whole && result.losses().isEmpty();
             if (whole && result.passed()) {
                 return Reuse.POSSIBLE;
             }
         } catch (IOException | StoreException failure) {
             report.abort(cell.toString(), String.valueOf(failure.getMessage()));
-            progress.accept("  Aborted: " + failure.getMessage());
+            System.err.println("  Aborted: " + failure.getMessage());
         }
-        progress.accept("  Logs: " + data.copyLogsTo(plan.output().resolve(cell.toString())));
+        Path logs = plan.outputDirectory().resolve(cell.toString());
+        System.err.println("  Logs: " + data.copyLogsTo(logs));
         return whole ? Reuse.POSSIBLE : Reuse.IMPOSSIBLE;
     }
 }

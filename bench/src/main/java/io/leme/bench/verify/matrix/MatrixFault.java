@@ -41,9 +41,11 @@ public enum MatrixFault {
         Optional<String> missing =
                 switch (this) {
                     case SLOW_SYNC, HUNG_SYNC, HUNG_READ, IO_ERROR ->
-                            FaultKind.SLOW_DISK.missingPrerequisite(plan.store(), plan.directory());
+                            FaultKind.SLOW_DISK.missingPrerequisite(
+                                    plan.store(), plan.tempDirectory());
                     case FULL_DISK ->
-                            FaultKind.FULL_DISK.missingPrerequisite(plan.store(), plan.directory());
+                            FaultKind.FULL_DISK.missingPrerequisite(
+                                    plan.store(), plan.tempDirectory());
                     default -> Optional.empty();
                 };
         return missing.map(prerequisite -> "it needs " + prerequisite);

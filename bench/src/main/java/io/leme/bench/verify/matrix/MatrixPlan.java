@@ -1,25 +1,14 @@
 package io.leme.bench.verify.matrix;
 
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.ServerProgram;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 
 /// The settings that all cells share.
 ///
-/// @param javaOptions of the gateway
+/// @param line has the JVM options of the gateway, and the directories for data and logs
 /// @param hold the least time for which a fault lasts
 /// @param bound for each step of the set-up, and for the members to become whole
-/// @param directory below which servers keep their data
-/// @param output for the logs of cells that miss
-public record MatrixPlan(
-        ServerProgram store,
-        List<String> javaOptions,
-        Duration hold,
-        Duration bound,
-        Path directory,
-        Path output) {
-    public MatrixPlan {
-        javaOptions = List.copyOf(javaOptions);
-    }
-}
+public record MatrixPlan(CommandLine line, ServerProgram store, Duration hold, Duration bound)
+        implements BenchCommand {}

@@ -1,6 +1,7 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
+import io.leme.bench.verify.recording.KeySpan;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.Link;
@@ -125,9 +126,7 @@ final class MatrixServers implements AutoCloseable {
     /// The number of acknowledged keys that a member lacks.
     int lostKeys(LocalMember member) throws IOException, InterruptedException {
         var lost = new HashSet<>(acknowledged);
-        ByteString all = ByteString.copyFromUtf8("\0");
-        var request =
-                RangeRequest.newBuilder().setKey(all).setRangeEnd(all).setKeysOnly(true).build();
+        RangeRequest request = KeySpan.ALL.range().setKeysOnly(true).build();
         require(
                 member + " does not list its keys",
                 () -> {

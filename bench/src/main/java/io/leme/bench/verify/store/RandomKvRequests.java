@@ -3,6 +3,7 @@ package io.leme.bench.verify.store;
 import com.google.protobuf.ByteString;
 import io.leme.bench.verify.recording.KeySpan;
 import io.leme.bench.verify.recording.Recording;
+import io.leme.testbed.load.Loads;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.DeleteRangeRequest;
@@ -48,7 +49,8 @@ final class RandomKvRequests {
             return Transactions.of(deletion());
         }
         if (percent < 40) {
-            return compareAndSwap();
+            // As kube-apiserver updates an object.
+            return Loads.update(lastRead.getModRevision(), put(lastRead.getKey()).getRequestPut());
         }
         if (percent < 50) {
             return transaction();
@@ -74,21 +76,6 @@ final class RandomKvRequests {
                 lastRead = op.getResponseRange().getKvs(0);
             }
         }
-    }
-
-    /// As kube-apiserver updates an object.
-    private TxnRequest compareAndSwap() {
-        ByteString key = lastRead.getKey();
-        var unchanged =
-                Compare.newBuilder()
-                        .setKey(key)
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(lastRead.getModRevision());
-        return TxnRequest.newBuilder()
-                .addCompare(unchanged)
-                .addSuccess(put(key))
-                .addFailure(Transactions.op(KeySpan.of(key).range()))
-                .build();
     }
 
     /// etcd refuses a branch that writes a key twice, so the keys follow each other.

@@ -1,5 +1,7 @@
 package io.leme.testbed.body;
 
+import static io.leme.testbed.body.PodText.join;
+
 import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
@@ -8,9 +10,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /// The bodies of the requests about a node, as its kubelet and the scheduler send them.
 public final class NodeBodies {
@@ -25,8 +24,8 @@ public final class NodeBodies {
     private NodeBodies() {}
 
     public static byte[] node(String name, Instant now) {
-        String conditions = join(CONDITIONS.stream().map(type -> condition(type, now)));
-        String images = join(IntStream.range(0, IMAGES).mapToObj(NodeBodies::image));
+        String conditions = join(CONDITIONS.size(), i -> condition(CONDITIONS.get(i), now));
+        String images = join(IMAGES, NodeBodies::image);
         String resources = "{\"cpu\":\"16\",\"memory\":\"64Gi\",\"pods\":\"110\"}";
         return ProtobufBodies.of(
                 """
@@ -58,13 +57,13 @@ public final class NodeBodies {
 
     /// The patch of a node's status in which nothing but the time has changed.
     public static byte[] heartbeat(Instant now) {
-        String order = join(CONDITIONS.stream().map("{\"type\":\"%s\"}"::formatted));
+        String order = join(CONDITIONS.size(), i -> "{\"type\":\"" + CONDITIONS.get(i) + "\"}");
         String conditions =
                 join(
-                        CONDITIONS.stream()
-                                .map(type ->
-                                        "{\"type\":\"%s\",\"lastHeartbeatTime\":\"%s\"}"
-                                                .formatted(type, now)));
+                        CONDITIONS.size(),
+                        i ->
+                                "{\"type\":\"%s\",\"lastHeartbeatTime\":\"%s\"}"
+                                        .formatted(CONDITIONS.get(i), now));
         return "{\"status\":{\"$setElementOrder/conditions\":[%s],\"conditions\":[%s]}}"
                 .formatted(order, conditions)
                 .getBytes(StandardCharsets.UTF_8);
@@ -106,9 +105,5 @@ public final class NodeBodies {
                 "target":{"kind":"Node","name":"%s"}}\
                 """
                         .formatted(pod, node));
-    }
-
-    private static String join(Stream<String> elements) {
-        return elements.collect(Collectors.joining(","));
     }
 }

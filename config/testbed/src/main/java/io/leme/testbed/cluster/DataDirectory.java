@@ -30,10 +30,8 @@ public record DataDirectory(Path path) implements AutoCloseable {
     ///
     /// @param to must not exist
     public static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> paths = Files.walk(from)) {
-            for (Path path : paths.toList()) {
-                Files.copy(path, to.resolve(from.relativize(path).toString()));
-            }
+        for (Path path : DurableFiles.tree(from).reversed()) {
+            Files.copy(path, to.resolve(from.relativize(path).toString()));
         }
     }
 

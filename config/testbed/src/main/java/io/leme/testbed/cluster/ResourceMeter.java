@@ -5,6 +5,8 @@ import io.leme.testbed.report.Figure;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 
 /// Measures the CPU time of the servers under load, of idle servers and of this process, between
 /// [#start] and [#stop]. It is read after the load has ended.
@@ -13,6 +15,7 @@ public final class ResourceMeter implements Meter {
 
     private final ProcessGroup servers;
     private final List<LocalCluster> others;
+    private final Map<LongSupplier, Long> growths = new ConcurrentHashMap<>();
     private volatile Reading started = new Reading(0, 0, 0, 0, 0);
     private volatile Reading stopped = started;
 
@@ -28,13 +31,21 @@ public final class ResourceMeter implements Meter {
         this.others = others;
     }
 
+    /// Measures a counter too. Called before [#start]; the result is its growth until [#stop].
+    public LongSupplier growthOf(LongSupplier counter) {
+        growths.put(counter, 0L);
+        return () -> growths.getOrDefault(counter, 0L);
+    }
+
     @Override
     public void start() {
+        growths.replaceAll((counter, _) -> -counter.getAsLong());
         started = read();
     }
 
     @Override
     public void stop() {
+        growths.replaceAll((counter, growth) -> growth + counter.getAsLong());
         stopped = read();
     }
 

@@ -56,6 +56,11 @@ public final class StoreFaults {
     private int snapshots;
     private int fullDisks;
 
+    /// A snapshot that was saved under faults.
+    ///
+    /// @param leastRevision which its member had reached before
+    public record SavedSnapshot(Path file, long leastRevision) {}
+
     /// @param directory for snapshots
     public StoreFaults(LocalCluster cluster, Path directory) {
         this.cluster = cluster;

@@ -29,6 +29,7 @@ import io.netty.handler.codec.http2.Http2ResetFrame;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2StreamChannelBootstrap;
 import io.netty.handler.codec.http2.Http2StreamFrameToHttpObjectCodec;
+import io.netty.handler.ssl.ApplicationProtocolNames;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -124,7 +125,7 @@ final class ApiChannel {
                     if (!result.isSuccess()) {
                         refuse("the TLS handshake failed: " + result.cause());
                     } else if (route.protocol == HttpProtocol.HTTP_1_1
-                            || route.protocol.alpnName().equals(tls.applicationProtocol())) {
+                            || ApplicationProtocolNames.HTTP_2.equals(tls.applicationProtocol())) {
                         admitRequests();
                     } else {
                         refuse("the server does not support HTTP/2");

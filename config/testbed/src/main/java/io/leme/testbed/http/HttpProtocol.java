@@ -31,11 +31,6 @@ public enum HttpProtocol {
                         () -> new IllegalArgumentException("--http is 1.1 or 2, not " + version));
     }
 
-    /// The name in the TLS handshake.
-    String alpnName() {
-        return alpnName;
-    }
-
     /// Offers this protocol only.
     ApplicationProtocolConfig negotiation() {
         return new ApplicationProtocolConfig(

@@ -128,9 +128,11 @@ public final class Connections implements AutoCloseable {
         return MaintenanceGrpc.newBlockingStub(get(0)).withDeadlineAfter(timeout);
     }
 
-    /// Deletes the keys with numbers below `end` in one revision, and returns how many there were.
-    public long delete(KeyGenerator keys, int end, Duration timeout) {
-        var request = DeleteRangeRequest.newBuilder().setKey(keys.at(0)).setRangeEnd(keys.at(end));
+    /// Deletes the keys from number `from` to before `end` in one revision, and returns their
+    /// count.
+    public long delete(KeyGenerator keys, int from, int end, Duration timeout) {
+        var request =
+                DeleteRangeRequest.newBuilder().setKey(keys.at(from)).setRangeEnd(keys.at(end));
         return kv(timeout).deleteRange(request.build()).getDeleted();
     }
 

@@ -1,7 +1,6 @@
 package io.leme.testbed.load;
 
 import java.time.Duration;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 
@@ -44,19 +43,17 @@ public final class FixedCountRun {
     }
 
     public void require(String what) throws InterruptedException {
-        require(what, Runnable::run, _ -> {});
+        require(what, _ -> {});
     }
 
     /// Sends requests that must all succeed.
     ///
     /// @param what names the requests in an error
-    /// @param starter sends the first request of each slot
     /// @param progress receives the number of started requests every ten seconds
     /// @throws IllegalStateException if the server stalls, or with the first failure as its cause
-    public void require(String what, Executor starter, LongConsumer progress)
-            throws InterruptedException {
+    public void require(String what, LongConsumer progress) throws InterruptedException {
         driver.window.requireSuccess();
-        starter.execute(this::start);
+        start();
         awaitEnd(progress);
         driver.window.throwFailure(what);
     }

@@ -5,11 +5,13 @@ import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.leme.testbed.load.Load.Done;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
-/// Load of gRPC calls with one request each.
-public record GrpcLoad(Connections connections, Caller caller) implements Load {
+/// Creates loads of gRPC calls with one request each.
+public final class GrpcLoad {
+    private GrpcLoad() {}
 
     /// Starts the call with this number, usually by [#send].
     public interface Caller {
@@ -27,25 +29,17 @@ public record GrpcLoad(Connections connections, Caller caller) implements Load {
             MethodDescriptor<Q, A> method,
             LongFunction<Q> requests,
             Consumer<A> reader) {
-        return new GrpcLoad(
+        return of(
                 connections,
                 (channel, sequence, done) ->
                         send(channel, method, requests.apply(sequence), reader, done));
     }
 
-    @Override
-    public int servers() {
-        return connections.servers();
-    }
-
-    @Override
-    public int connectionCount() {
-        return connections.size();
-    }
-
-    @Override
-    public void start(int connection, long sequence, Done done) {
-        caller.call(connections.get(connection), sequence, done);
+    public static Load of(Connections connections, Caller caller) {
+        return new Load.SentBy(
+                connections.size(),
+                connections.servers(),
+                (connection, i, done) -> caller.call(connections.get(connection), i, done));
     }
 
     public static <Q, A> void send(

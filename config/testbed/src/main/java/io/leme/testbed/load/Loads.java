@@ -62,20 +62,23 @@ public final class Loads {
     /// @param edits whether a value changes little, and begins with the time at which it was due
     public static Load updates(Connections connections, KeyGenerator keys, boolean edits) {
         var modRevisions = new AtomicLongArray(keys.count());
-        return new GrpcLoad(
+        return GrpcLoad.of(
                 connections,
                 (channel, i, done) -> {
                     int number = keys.number(i);
                     ByteString value =
                             edits ? stamped(done.dueAt(), keys.editedValue(i)) : keys.value(i);
-                    TxnRequest txn = update(keys.at(number), modRevisions.get(number), value);
+                    PutRequest put = putRequest(keys.at(number), value);
+                    TxnRequest txn = update(modRevisions.get(number), put);
                     Consumer<TxnResponse> reader =
                             answer -> modRevisions.set(number, modRevision(answer));
                     GrpcLoad.send(channel, KVGrpc.getTxnMethod(), txn, reader, done);
                 });
     }
 
-    private static TxnRequest update(ByteString key, long modRevision, ByteString value) {
+    /// The put if the key still has that mod revision, and else a read of the key.
+    public static TxnRequest update(long modRevision, PutRequest put) {
+        ByteString key = put.getKey();
         var unchanged =
                 Compare.newBuilder()
                         .setTarget(Compare.CompareTarget.MOD)
@@ -83,7 +86,7 @@ public final class Loads {
                         .setModRevision(modRevision);
         return TxnRequest.newBuilder()
                 .addCompare(unchanged.setResult(Compare.CompareResult.EQUAL))
-                .addSuccess(RequestOp.newBuilder().setRequestPut(putRequest(key, value)))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                 .addFailure(
                         RequestOp.newBuilder()
                                 .setRequestRange(RangeRequest.newBuilder().setKey(key)))
@@ -163,7 +166,7 @@ public final class Loads {
         var method =
                 streamed ? sizes(KVGrpc.getRangeStreamMethod()) : sizes(KVGrpc.getRangeMethod());
         RangeRequest request = all(keys).build();
-        return new GrpcLoad(
+        return GrpcLoad.of(
                 connections,
                 (channel, _, done) -> {
                     var bytes = new AtomicLong();

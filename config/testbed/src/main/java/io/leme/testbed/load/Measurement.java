@@ -30,6 +30,11 @@ public record Measurement(
                 Optional.of(firstFailure.orElse(text)));
     }
 
+    /// The same time and failures, with other operations.
+    public Measurement with(long otherOperations, Histogram otherNanos) {
+        return new Measurement(otherOperations, seconds, otherNanos, failures, firstFailure);
+    }
+
     /// Both measurements as one.
     public Measurement plus(Measurement other) {
         Histogram both = latencyNanos.copy();
@@ -40,6 +45,11 @@ public record Measurement(
                 both,
                 failures + other.failures,
                 firstFailure.or(other::firstFailure));
+    }
+
+    /// The number of failures and the first one, if there are any.
+    public Optional<String> failureText() {
+        return firstFailure.map(first -> failures + " failed, first: " + first);
     }
 
     public double perSecond() {

@@ -6,8 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.SingleWriterRecorder;
-import org.HdrHistogram.SynchronizedHistogram;
+import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /// Records the operations between the end of the warm-up and the end of the measurement, and all
@@ -16,10 +15,8 @@ import org.jspecify.annotations.Nullable;
 public final class MeasurementWindow {
     private static final long MAX_NANOS = 600_000_000_000L;
 
-    private final Map<Thread, SingleWriterRecorder> recorders = new ConcurrentHashMap<>();
-
-    /// Virtual threads share one, because there may be a new thread for each operation.
-    private final Histogram ofVirtualThreads = new SynchronizedHistogram(3);
+    /// By the id of the thread. Virtual threads share 0, because each operation may have a new one.
+    private final Map<Long, Recorder> recorders = new ConcurrentHashMap<>();
 
     private final LongAdder failures = new LongAdder();
     private final AtomicReference<@Nullable Throwable> firstFailure = new AtomicReference<>();
@@ -63,15 +60,10 @@ public final class MeasurementWindow {
     /// Records an operation that was due at `startedAt` and ended at `now`.
     public void succeeded(long startedAt, long now) {
         if (!requiresSuccess && now - opensAt >= 0 && now - closesAt <= 0) {
-            long nanos = Math.clamp(now - startedAt, 1, MAX_NANOS);
             Thread thread = Thread.currentThread();
-            if (thread.isVirtual()) {
-                ofVirtualThreads.recordValue(nanos);
-            } else {
-                recorders
-                        .computeIfAbsent(thread, _ -> new SingleWriterRecorder(MAX_NANOS, 3))
-                        .recordValue(nanos);
-            }
+            long id = thread.isVirtual() ? 0 : thread.threadId();
+            Recorder own = recorders.computeIfAbsent(id, _ -> new Recorder(MAX_NANOS, 3));
+            own.recordValue(Math.clamp(now - startedAt, 1, MAX_NANOS));
         }
     }
 
@@ -100,7 +92,6 @@ public final class MeasurementWindow {
     /// Called once.
     public Measurement result() {
         Histogram all = new Histogram(MAX_NANOS, 3);
-        all.add(ofVirtualThreads.copy());
         recorders.values().forEach(recorder -> all.add(recorder.getIntervalHistogram()));
         double seconds = (endsAt - opensAt) / 1e9;
         return new Measurement(all.getTotalCount(), seconds, all, failures.sum(), firstFailure());

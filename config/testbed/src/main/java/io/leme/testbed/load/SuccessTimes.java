@@ -1,6 +1,5 @@
 package io.leme.testbed.load;
 
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -37,14 +36,14 @@ public final class SuccessTimes {
     }
 
     /// The longest time between `from` and `to` without a success.
-    public Duration longestGap(long from, long to) {
+    public double longestGapMillis(long from, long to) {
         long longest = 0;
         long last = from;
         for (long time : between(from, to)) {
             longest = Math.max(longest, time - last);
             last = time;
         }
-        return Duration.ofNanos(Math.max(longest, to - last));
+        return Math.max(longest, to - last) / 1e6;
     }
 
     public double perSecond(long from, long to) {

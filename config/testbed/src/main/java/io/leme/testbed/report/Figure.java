@@ -112,7 +112,6 @@ public enum Figure {
         return Spread.of(
                 samples.stream()
                         .filter(sample -> sample.figures().containsKey(this))
-                        .mapToDouble(sample -> sample.figures().get(this))
-                        .toArray());
+                        .mapToDouble(sample -> sample.figures().get(this)));
     }
 }

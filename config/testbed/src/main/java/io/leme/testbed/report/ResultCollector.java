@@ -64,8 +64,7 @@ public final class ResultCollector {
 
     /// Records a problem if any request has failed.
     public void addFailures(String what, Measurement measured) {
-        String count = what + ": " + measured.failures() + " failed, first: ";
-        measured.firstFailure().ifPresent(first -> addProblem(count + first));
+        measured.failureText().ifPresent(text -> addProblem(what + ": " + text));
     }
 
     public void addProblem(String text) {

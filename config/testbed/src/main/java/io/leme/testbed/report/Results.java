@@ -1,13 +1,20 @@
 package io.leme.testbed.report;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.testbed.load.Measurement;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All samples of a comparison, and the problems because of which samples are missing. The first
 /// server is the one that the others are compared with.
 public record Results(String machine, List<Sample> samples, List<String> problems) {
+    private static final MathContext DIGITS = new MathContext(6);
+
     public Results {
         samples = List.copyOf(samples);
         problems = List.copyOf(problems);
@@ -56,11 +63,33 @@ public record Results(String machine, List<Sample> samples, List<String> problem
     }
 
     public Optional<String> failures(String scenario, String server) {
-        var rounds = of(scenario, server).stream().map(Sample::measurement).toList();
-        long failed = rounds.stream().mapToLong(Measurement::failures).sum();
-        return rounds.stream()
-                .flatMap(round -> round.firstFailure().stream())
-                .findFirst()
-                .map(first -> failed + " failed, first: " + first);
+        return of(scenario, server).stream()
+                .map(Sample::measurement)
+                .reduce(Measurement::plus)
+                .flatMap(Measurement::failureText);
+    }
+
+    /// One line of JSON for each sample.
+    public String jsonLines() {
+        return samples.stream().map(this::jsonLine).collect(Collectors.joining("\n", "", "\n"));
+    }
+
+    private String jsonLine(Sample sample) {
+        ObjectNode line = JsonNodeFactory.instance.objectNode();
+        line.put("scenario", sample.scenario());
+        line.put("server", sample.server());
+        line.put("round", sample.round());
+        for (Figure figure : figures(sample.scenario())) {
+            Double value = sample.figures().get(figure);
+            if (value != null && Double.isFinite(value)) {
+                line.put(figure.key, new BigDecimal(value).round(DIGITS));
+            }
+        }
+        line.put("operations", sample.measurement().operations());
+        line.put("seconds", sample.measurement().seconds());
+        line.put("failures", sample.measurement().failures());
+        sample.measurement().firstFailure().ifPresent(text -> line.put("firstFailure", text));
+        line.put("machine", machine);
+        return line.toString();
     }
 }

@@ -1,16 +1,16 @@
 package io.leme.testbed.report;
 
-import java.util.Arrays;
 import java.util.Locale;
+import java.util.stream.DoubleStream;
 
 /// Median, lowest and highest of several values, such as those of the rounds.
 public record Spread(double median, double least, double greatest) {
-    public static Spread of(double[] values) {
-        if (values.length == 0) {
+    public static Spread of(DoubleStream values) {
+        double[] sorted = values.sorted().toArray();
+        if (sorted.length == 0) {
             return new Spread(Double.NaN, Double.NaN, Double.NaN);
         }
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
+
         int middle = sorted.length / 2;
         double median =
                 sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;

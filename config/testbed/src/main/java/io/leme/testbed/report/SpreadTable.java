@@ -1,11 +1,9 @@
 package io.leme.testbed.report;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /// Collects values by the name of their figure, for a table with the spread of each figure.
 public final class SpreadTable {
@@ -16,26 +14,24 @@ public final class SpreadTable {
     }
 
     public Spread spread(String figure) {
-        return Spread.of(
-                values.getOrDefault(figure, List.of()).stream()
-                        .mapToDouble(each -> each)
-                        .toArray());
+        return Spread.of(values.getOrDefault(figure, List.of()).stream().mapToDouble(each -> each));
     }
 
-    /// The cells of a row.
-    public static List<String> row(String name, double... figures) {
-        return Stream.concat(Stream.of(name), Arrays.stream(figures).mapToObj(Spread::format))
-                .toList();
+    /// In the order of their first values.
+    public List<String> figures() {
+        return List.copyOf(values.keySet());
     }
 
-    /// A row for each figure, in the order of their first values.
+    /// A row for each figure.
     public String text() {
-        List<List<String>> rows =
-                new ArrayList<>(List.of(List.of("", "median", "least", "greatest")));
-        for (String figure : values.keySet()) {
-            Spread spread = spread(figure);
-            rows.add(row(figure, spread.median(), spread.least(), spread.greatest()));
+        var table = new ResultCollector(_ -> {});
+        for (String figure : figures()) {
+            table.put("", figure);
+            table.measure("median", spread(figure).median());
+            table.measure("least", spread(figure).least());
+            table.measure("greatest", spread(figure).greatest());
+            table.endRow("");
         }
-        return TextTable.layOut(rows);
+        return table.text();
     }
 }

@@ -32,7 +32,8 @@ public final class TextTable {
         List<String> servers = results.servers();
         List<Figure> figures = results.figures();
         List<List<String>> rows = new ArrayList<>();
-        rows.add(heading(servers.size() == 1 ? servers.getFirst() : "scenario: server", figures));
+        String corner = servers.size() == 1 ? servers.getFirst() : "scenario: server";
+        rows.add(cells(corner, figures, Figure::label));
         for (String scenario : results.scenarios()) {
             for (String server : results.servers(scenario)) {
                 List<Sample> rounds = results.of(scenario, server);
@@ -79,7 +80,7 @@ public final class TextTable {
     static String of(Results results, String scenario) {
         List<Figure> figures = results.figures(scenario);
         List<List<String>> rows = new ArrayList<>();
-        rows.add(heading("server", figures));
+        rows.add(cells("server", figures, Figure::label));
         List<String> servers = results.servers(scenario);
         for (String server : servers) {
             List<Sample> rounds = results.of(scenario, server);
@@ -94,10 +95,6 @@ public final class TextTable {
     private static List<String> cells(
             String first, List<Figure> figures, Function<Figure, String> cell) {
         return Stream.concat(Stream.of("  " + first), figures.stream().map(cell)).toList();
-    }
-
-    private static List<String> heading(String first, List<Figure> figures) {
-        return cells(first, figures, Figure::label);
     }
 
     public static String cell(Spread spread) {
@@ -138,22 +135,16 @@ public final class TextTable {
         if (Boolean.getBoolean(MARKDOWN_PROPERTY)) {
             return markdown(rows);
         }
-        int columns = rows.getFirst().size();
-        int[] widths = new int[columns];
-        for (List<String> row : rows) {
-            for (int i = 0; i < columns; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length());
-            }
+        var format = new StringBuilder();
+        for (int i = 0; i < rows.getFirst().size(); i++) {
+            int column = i;
+            int width =
+                    rows.stream().mapToInt(row -> row.get(column).length()).reduce(1, Math::max);
+            format.append("%-").append(width).append("s  ");
         }
-        StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
-            StringBuilder line = new StringBuilder();
-            for (int i = 0; i < columns; i++) {
-                line.append(("%-" + widths[i] + "s  ").formatted(row.get(i)));
-            }
-            text.append(line.toString().stripTrailing()).append(System.lineSeparator());
-        }
-        return text.toString();
+        Stream<String> aligned =
+                rows.stream().map(row -> format.toString().formatted(row.toArray()));
+        return lines("", aligned.map(String::stripTrailing).toList());
     }
 
     static String markdown(List<List<String>> rows) {

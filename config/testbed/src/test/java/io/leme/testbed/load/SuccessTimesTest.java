@@ -9,28 +9,28 @@ class SuccessTimesTest {
     void theLongestGapIsBetweenTwoConsecutiveSuccesses() {
         SuccessTimes times = times(10, 20, 90, 40, 100);
 
-        assertThat(times.longestGap(10, 100)).hasNanos(50);
+        assertThat(times.longestGapMillis(10, 100)).isEqualTo(50 / 1e6);
     }
 
     @Test
     void theTimeBeforeTheFirstAndAfterTheLastSuccessCounts() {
         SuccessTimes times = times(60, 70);
 
-        assertThat(times.longestGap(0, 100)).hasNanos(60);
-        assertThat(times.longestGap(50, 100)).hasNanos(30);
+        assertThat(times.longestGapMillis(0, 100)).isEqualTo(60 / 1e6);
+        assertThat(times.longestGapMillis(50, 100)).isEqualTo(30 / 1e6);
     }
 
     @Test
     void successesOutsideTheIntervalAreIgnored() {
         SuccessTimes times = times(-500, 10, 50, 90, 700);
 
-        assertThat(times.longestGap(20, 80)).hasNanos(30);
-        assertThat(times.longestGap(100, 600)).hasNanos(500);
+        assertThat(times.longestGapMillis(20, 80)).isEqualTo(30 / 1e6);
+        assertThat(times.longestGapMillis(100, 600)).isEqualTo(500 / 1e6);
     }
 
     @Test
     void withoutASuccessTheGapIsTheWholeInterval() {
-        assertThat(times().longestGap(-30, 70)).hasNanos(100);
+        assertThat(times().longestGapMillis(-30, 70)).isEqualTo(100 / 1e6);
     }
 
     @Test

@@ -36,7 +36,7 @@ class ResultsTest {
 
     @Test
     void everySampleIsALineOfJson() {
-        assertThat(JsonLines.of(results).lines())
+        assertThat(results.jsonLines().lines())
                 .hasSize(6)
                 .allSatisfy(line -> assertThat(line).startsWith("{").endsWith("}"));
     }
