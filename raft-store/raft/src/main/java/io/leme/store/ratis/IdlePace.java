@@ -2,7 +2,7 @@ package io.leme.store.ratis;
 
 import io.leme.store.base.Ticker;
 import java.time.Duration;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -21,7 +21,7 @@ public final class IdlePace {
 
     private final Ticker ticker;
     private final BooleanSupplier isAtRest;
-    private final Map<Runnable, Delayed> delayed = new IdentityHashMap<>();
+    private final Map<Runnable, Delayed> delayed = new HashMap<>();
     private long activeNanos;
 
     private record Delayed(ScheduledExecutorService thread, Future<?> run) {}

@@ -3,7 +3,7 @@ package io.leme.store.storage;
 import io.leme.store.base.Bytes;
 
 /// Iterates over the keys of rows in order, starting before the first one. Used by one thread.
-public interface KeyCursor {
+public interface RowKeyCursor {
     /// Moves to the next row; false when there is none.
     boolean next();
 
