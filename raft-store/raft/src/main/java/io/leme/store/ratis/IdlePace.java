@@ -44,15 +44,27 @@ public final class IdlePace {
 
     /// Runs a task once, after the [#pause], which it returns.
     ///
-    /// @param task the same object for all runs, because its last delayed run is remembered
+    /// @param task must not be waiting for a run already
     public synchronized Duration schedule(
             ScheduledExecutorService thread, Duration usual, Runnable task) {
         Duration pause = pause(usual);
-        Future<?> run = thread.schedule(task, pause.toNanos(), TimeUnit.NANOSECONDS);
-        if (!pause.equals(usual)) {
+        boolean isDelayed = !pause.equals(usual);
+        Runnable due = isDelayed ? () -> runUnlessWoken(task) : task;
+        Future<?> run = thread.schedule(due, pause.toNanos(), TimeUnit.NANOSECONDS);
+        if (isDelayed) {
             delayed.put(task, new Delayed(thread, run));
         }
         return pause;
+    }
+
+    /// The map decides who runs a task, because cancelling also succeeds while the task runs.
+    private void runUnlessWoken(Runnable task) {
+        synchronized (this) {
+            if (delayed.remove(task) == null) {
+                return;
+            }
+        }
+        task.run();
     }
 
     /// Called for each applied entry.
@@ -60,9 +72,8 @@ public final class IdlePace {
         activeNanos = ticker.nanos();
         try {
             delayed.forEach((task, later) -> {
-                if (later.run.cancel(false)) {
-                    later.thread.execute(task);
-                }
+                later.run.cancel(false);
+                later.thread.execute(task);
             });
         } catch (RejectedExecutionException _) {
             // The member is closing.

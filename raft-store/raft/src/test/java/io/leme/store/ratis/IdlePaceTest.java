@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.ManualTicker;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,25 @@ class IdlePaceTest {
 
             pace.wake();
             pace.wake();
+        }
+
+        assertThat(runs).hasValue(1);
+    }
+
+    @Test
+    void aWriteDuringADelayedRunDoesNotRepeatIt() {
+        var runs = new AtomicInteger();
+        ticker.advance(IdlePace.IDLE_AFTER);
+        try (var thread = new ScheduledThreadPoolExecutor(1)) {
+            pace.schedule(
+                    thread,
+                    USUAL,
+                    () -> {
+                        runs.incrementAndGet();
+                        pace.wake();
+                    });
+
+            List.copyOf(thread.getQueue()).forEach(Runnable::run);
         }
 
         assertThat(runs).hasValue(1);
