@@ -128,18 +128,25 @@ final class StateDamageTest {
     @EnumSource
     void filesWithoutDataMayBeDamaged(FileDamage how) throws Exception {
         List<String> sorts = List.of("OPTIONS", "IDENTITY", "LOG", "LOCK", ".log", "synced");
-        for (String sort : sorts) {
-            how.applyTo(current, sort);
-        }
+        damageEach(how, sorts);
         try (Applier state = open()) {
-            for (String sort : sorts) {
-                how.applyTo(current, sort);
-            }
+            damageEach(how, sorts);
             state.verify(_ -> {});
             state.checkpoint(copy);
             read(state);
         }
         assertThat(reported).isEmpty();
+    }
+
+    /// An empty file first gets a byte, because it has no bit to flip.
+    private void damageEach(FileDamage how, List<String> sorts) throws IOException {
+        for (String sort : sorts) {
+            Path file = FileDamage.largest(current, sort);
+            if (Files.size(file) == 0) {
+                Files.write(file, new byte[1]);
+            }
+            how.applyTo(current, sort);
+        }
     }
 
     @ParameterizedTest

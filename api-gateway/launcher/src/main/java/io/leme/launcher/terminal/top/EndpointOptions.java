@@ -20,7 +20,6 @@ import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -169,7 +168,8 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
     }
 
     private Optional<TlsMaterial> tls(Terminal terminal) {
-        Optional<TlsMaterial> trusted = file("--cacert", terminal).map(this::trusting);
+        Optional<TlsMaterial> trusted =
+                file("--cacert", terminal).map(file -> trusting(file, terminal));
         TlsMaterial anonymous = trusted.orElseGet(TlsMaterial::platform);
         return identity(terminal)
                 .map(own -> anonymous.withIdentity(own.certificate(), own.key()))
@@ -178,12 +178,12 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     /// The JDK's verifier reads all of the platform's CAs, which takes 20 ms. Only a store that is
     /// not of `leme up` may need its laxer rules.
-    private TlsMaterial trusting(Path authorities) {
+    private TlsMaterial trusting(Path authorities, Terminal terminal) {
         if (up.isEmpty()) {
             return TlsMaterial.trusting(authorities);
         }
         try {
-            var verifier = ClientTls.trustManager(Optional.of(authorities), InstantSource.system());
+            var verifier = ClientTls.trustManager(Optional.of(authorities), terminal.clock());
             return new TlsMaterial(null, null, null, verifier);
         } catch (PkiException unusable) {
             throw new TerminalFailure(String.valueOf(unusable.getMessage()));
