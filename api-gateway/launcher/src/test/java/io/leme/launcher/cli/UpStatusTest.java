@@ -37,7 +37,7 @@ class UpStatusTest {
                     .filteredOn(line -> !line.startsWith("#"))
                     .containsExactly("leme_gateway_ready 1.0");
             assertThat(machine.leme().run("status -o json").out())
-                    .containsPattern("(?s)\"gateways\".*gateway\\.crt");
+                    .containsPattern("\"gateways\": \\[[^]]*\\.crt\"");
         }
     }
 }
