@@ -106,7 +106,7 @@ final class SteadyLoad implements AutoCloseable {
         }
     }
 
-    /// The same work, which fails instead of starting while too much of it is unfinished.
+    /// Wraps the work, so that it fails instead of starting while too much of it is unfinished.
     static Work withBoundedBacklog(String what, double perSecond, Work work) {
         var room = new Semaphore((int) (1 + perSecond * MAX_BACKLOG_SECONDS));
         return (index, dueNanos) -> {

@@ -104,8 +104,8 @@ public final class RoundContext implements AutoCloseable {
         require(guarantee, otherwise, condition, _ -> false);
     }
 
-    /// The same for work that takes longer on a busy machine. A bound in which the work has
-    /// progressed is followed by another, up to ten in all.
+    /// Waits for a condition, and reports a violation if it times out. The timeout starts again, up
+    /// to nine times, while the work progresses, because a busy machine needs longer.
     public void require(
             Guarantee guarantee,
             String otherwise,

@@ -30,7 +30,7 @@ public record Measurement(
                 Optional.of(firstFailure.orElse(text)));
     }
 
-    /// The same time and failures, with other operations.
+    /// Returns a copy with another number of operations and other latencies.
     public Measurement with(long otherOperations, Histogram otherNanos) {
         return new Measurement(otherOperations, seconds, otherNanos, failures, firstFailure);
     }

@@ -44,8 +44,8 @@ public record MemberDisks(Path log, List<Volume> volumes) {
         return new MemberDisks(log, List.of(data, Volume.open(log.toRealPath())));
     }
 
-    /// Watches the free space until the result is closed. An idle member does so too, because
-    /// others may fill the disk, and its next write needs the reserve.
+    /// Watches the free space until the result is closed. The check is not slowed on an idle
+    /// member, because other programs may fill the disk before its next write.
     public PeriodicTasks monitor(
             Applier state, RatisNode node, SpaceQuota quota, StoreExecutors threads) {
         var monitor = new DiskMonitor(volumes, state, node.space(), quota, Ticker.SYSTEM);
