@@ -246,7 +246,6 @@ final class NodeAssembly {
                 new LeaderGroupCommit.Log(
                         new LocalAppend(server.division())::append,
                         RatisLog.USUAL_ENVELOPE_BYTES,
-                        this::memberCount,
                         network::nanos);
         var batcher =
                 new LeaderGroupCommit(
@@ -254,6 +253,7 @@ final class NodeAssembly {
                         EnumSet.allOf(SchedulingRule.class),
                         ticker,
                         DelayedExecutor.on(threads.timer()));
+        syncRecorders.add(batcher::synced);
         var large = new LargeEntryCheck(settings.maxEntryBytes(), membership, channels, ticker);
         var transport = new RatisLog.Transport(batcher, channels, large, network);
         return new RatisLog(leadership, transport, readIndex, threads.timer(), ticker);

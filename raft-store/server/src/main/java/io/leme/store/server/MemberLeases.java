@@ -28,7 +28,7 @@ public final class MemberLeases implements LeaderView.Listener {
 
     /// The interval of checks while leases expire. It is short, because other writes wait behind
     /// all expiries of one check.
-    private static final Duration NEXT_BATCH = Duration.ofMillis(20);
+    private static final Duration NEXT_BATCH = Duration.ofMillis(5);
 
     private final Applier state;
     private final PauseGrace grace = new PauseGrace(Ticker.SYSTEM);

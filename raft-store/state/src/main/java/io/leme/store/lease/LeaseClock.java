@@ -26,14 +26,17 @@ import java.util.function.Consumer;
 /// deadlines are extended when a leader is elected, and a lease whose expiry was proposed exists
 /// until that is applied.
 ///
-/// Threads: any, with one lock. [#expireDue] is called every 20 ms while leases are due, and keeps
-/// at most 250 expiries pending. So when very many leases expire together, about ten thousand of
+/// Threads: any, with one lock. [#expireDue] is called every 5 ms while leases are due, and
+/// proposes at most 64 expiries. So when very many leases expire together, about ten thousand of
 /// them are removed each second, and the writes of clients do not wait behind long batches of them.
 public final class LeaseClock {
     /// The heap that a lease takes here, with its part of the deadlines of revoked ones.
     public static final int LEASE_BYTES = 160;
 
-    static final int MAX_PENDING_EXPIRIES = 250;
+    static final int MAX_EXPIRIES_AT_ONCE = 64;
+
+    /// Enough to keep up that rate between distant members.
+    static final int MAX_PENDING_EXPIRIES = 4 * MAX_EXPIRIES_AT_ONCE;
 
     private static final int SPARE_DEADLINES = 1024;
 
@@ -277,6 +280,7 @@ public final class LeaseClock {
         List<TimedLease> due = new ArrayList<>();
         while (!deadlines.isEmpty()
                 && deadlines.element().checkAt <= now
+                && due.size() < MAX_EXPIRIES_AT_ONCE
                 && pendingExpiries < MAX_PENDING_EXPIRIES) {
             TimedLease lease = deadlines.remove();
             boolean exists = !isStale(lease);

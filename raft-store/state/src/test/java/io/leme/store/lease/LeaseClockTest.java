@@ -164,14 +164,21 @@ class LeaseClockTest {
         }
 
         pass(Duration.ofSeconds(10));
-        pass(Duration.ofSeconds(1));
+        assertThat(ends).hasSize(LeaseClock.MAX_EXPIRIES_AT_ONCE);
+        checkOften();
         assertThat(ends).hasSize(LeaseClock.MAX_PENDING_EXPIRIES);
 
         ends.forEach(clock::revoked);
         proposal.complete(null);
         proposal = new CompletableFuture<>();
-        pass(Duration.ofSeconds(1));
+        checkOften();
         assertThat(ends).hasSize(2 * LeaseClock.MAX_PENDING_EXPIRIES).doesNotHaveDuplicates();
+    }
+
+    private void checkOften() {
+        for (int i = 0; i < 10; i++) {
+            pass(Duration.ofMillis(5));
+        }
     }
 
     @Test
@@ -193,6 +200,7 @@ class LeaseClockTest {
             clock.granted(id, 10);
         }
         pass(Duration.ofSeconds(10));
+        checkOften();
 
         assertThat(clock.expireDue()).isTrue();
         assertThat(ends).hasSize(LeaseClock.MAX_PENDING_EXPIRIES);

@@ -271,17 +271,6 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
         unanswered.forEach(proposal -> fail(proposal, StoreError.STOPPED));
     }
 
-    /// Called at the end of a [ProposalGroup].
-    void sendGroup() {
-        lock.lock();
-        try {
-            scheduler.clientBatched();
-        } finally {
-            lock.unlock();
-        }
-        sendDue();
-    }
-
     /// Submits entries as long as some are due.
     void sendDue() {
         InFlightEntry entry = nextEntry();

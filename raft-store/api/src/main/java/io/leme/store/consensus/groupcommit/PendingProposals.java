@@ -139,7 +139,7 @@ final class PendingProposals {
         Batch<Proposal> slot = entry.slot;
         if (slot != null) {
             entry.slot = null;
-            scheduler.completed(slot, limits.maxBatchCommands());
+            scheduler.completed(slot);
         }
     }
 

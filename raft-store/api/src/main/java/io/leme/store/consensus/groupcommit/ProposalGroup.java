@@ -19,7 +19,7 @@ public final class ProposalGroup {
             return ScopedValue.where(CURRENT, group).call(task::get);
         } finally {
             if (group.receiver != null) {
-                group.receiver.sendGroup();
+                group.receiver.sendDue();
             }
         }
     }

@@ -13,9 +13,10 @@ public enum SchedulingRule {
     JOIN,
     /// Writes do not wait while the previous batch is only in the network.
     PIPELINE,
-    /// A large batch does not wait for the previous one, because its fixed cost is negligible.
+    /// A large batch does not wait for the previous one, nor a small one for a large one, because
+    /// the fixed cost of a batch is negligible beside a large one.
     OVERLAP_LARGE,
-    /// With many callers, a batch waits briefly for those that were just answered, because they
-    /// would otherwise fall into groups that each pay for a batch.
-    GATHER
+    /// While small envelopes arrive, the leader keeps the large ones of all members within one
+    /// budget, because a small write would otherwise wait for a large one of each member.
+    SMALL_FIRST
 }

@@ -1,7 +1,6 @@
 package io.leme.store.consensus.groupcommit;
 
 import static io.leme.store.consensus.groupcommit.SchedulingRule.FORWARD_AT_ONCE;
-import static io.leme.store.consensus.groupcommit.SchedulingRule.GATHER;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.JOIN;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.OVERLAP_LARGE;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.PIPELINE;
@@ -64,14 +63,6 @@ final class WriteScheduler<W extends Write<?>> {
     /// The most batches that [SchedulingRule#PIPELINE] keeps in flight.
     private static final int MAX_WINDOW = 16;
 
-    /// Not all callers are awaited, because some go to another member.
-    private static final double GATHERED_PART = 0.94;
-
-    /// The two limits of the wait for callers.
-    private static final int GATHER_SERVICE_TIMES = 4;
-
-    private static final long MAX_GATHER_NANOS = 8_000_000;
-
     /// The weight of the latest flight or sync in its average.
     private static final double WEIGHT = 0.125;
 
@@ -92,14 +83,7 @@ final class WriteScheduler<W extends Write<?>> {
     private long lastLeftNanos;
     private double flightNanos;
     private volatile double syncNanos;
-
-    /// The next batch waits until so many writes are ready, or until [#gatherUntilNanos].
-    private int awaitedWrites;
-
-    private long gatherUntilNanos;
     private long manyCallersUntilNanos;
-    private boolean lastWasGathered;
-    private boolean hasClientBatch;
 
     /// @param roundTripNanos the time that a batch spends in the network
     record Environment(
@@ -174,19 +158,12 @@ final class WriteScheduler<W extends Write<?>> {
         } while (!ready.isEmpty()
                 && batch.size() < maxBatchCommands
                 && bytes + ready.getFirst().bytes <= maxBatchBytes);
-        lastWasGathered = flightBatches == 0 && awaitedWrites > 0;
-        awaitedWrites = 0;
-        hasClientBatch = false;
         return batch;
     }
 
     private boolean isDue() {
-        boolean isLarge = readyBytes >= LARGE_BYTES;
         if (flightBatches == 0) {
-            return isLarge
-                    || hasClientBatch
-                    || ready.size() >= awaitedWrites
-                    || hasPassed(gatherUntilNanos);
+            return true;
         }
         if (flightBatches >= 2 && flightBytes >= MAX_FLIGHT_BYTES) {
             return false;
@@ -196,7 +173,9 @@ final class WriteScheduler<W extends Write<?>> {
         }
 
         int window = window();
-        if (uses(OVERLAP_LARGE) && isLarge && readyBytes >= flightBytes / flightBatches) {
+        boolean isLarge = readyBytes >= Math.max(LARGE_BYTES, flightBytes / flightBatches);
+        boolean followsLarge = readyBytes <= SMALL_BYTES && flightBytes >= LARGE_BYTES;
+        if (uses(OVERLAP_LARGE) && (isLarge || followsLarge)) {
             return flightBatches <= window;
         }
         return flightBatches < window && hasPassed(lastLeftNanos + (long) (flightNanos / window));
@@ -253,23 +232,8 @@ final class WriteScheduler<W extends Write<?>> {
     }
 
     /// Called once for each batch, when its outcome is known or no longer awaited.
-    ///
-    /// @param maxAwaited the most writes for which the next batch may wait
-    void completed(Batch<W> batch, int maxAwaited) {
-        long nowNanos = ticker.nanos();
-        flightNanos = average(flightNanos, (double) (nowNanos - batch.leftNanos()));
-
-        // If many wait again after a gathered batch, they come at their own pace, and each further
-        // wait would only lengthen the next.
-        boolean ownPace = lastWasGathered && 3L * readyCommands > batch.commands();
-        int expected = batch.writes().size() + ready.size();
-        awaitedWrites =
-                uses(GATHER) && hasManyCallers() && !ownPace
-                        ? Math.min((int) Math.ceil(GATHERED_PART * expected), maxAwaited)
-                        : 0;
-        gatherUntilNanos =
-                nowNanos + (long) Math.min(GATHER_SERVICE_TIMES * serviceNanos(), MAX_GATHER_NANOS);
-
+    void completed(Batch<W> batch) {
+        flightNanos = average(flightNanos, (double) (ticker.nanos() - batch.leftNanos()));
         flightBatches--;
         flightBytes -= batch.bytes();
         flightCommands -= batch.commands();
@@ -278,12 +242,6 @@ final class WriteScheduler<W extends Write<?>> {
     /// Limits the effect of an outlier, such as a flight of seconds during an election.
     private static double average(double average, double nanos) {
         return average == 0 ? nanos : average + WEIGHT * (Math.min(nanos, 4 * average) - average);
-    }
-
-    /// Called when a client has sent a batch of its own. Its other callers wait in that client for
-    /// the answer, so they can't be gathered.
-    void clientBatched() {
-        hasClientBatch = !ready.isEmpty();
     }
 
     /// Called after each sync of the log, on its thread and without the lock.

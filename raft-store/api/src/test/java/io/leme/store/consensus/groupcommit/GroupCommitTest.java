@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Test;
 
 class GroupCommitTest {
     private static final long SELF = 7;
-    private static final int MANY = 2 * WriteScheduler.MANY_COMMANDS;
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     private final ScriptedLog log = new ScriptedLog();
@@ -87,45 +86,8 @@ class GroupCommitTest {
                 .allMatch(entry -> entry.commands().size() == 1);
     }
 
-    @Test
-    void aBatchWaitsForManyCallersThatWereJustAnswered() {
-        answerManyCallers();
-        proposeTimes(MANY / 2);
-        assertThat(log.size()).isEqualTo(1);
-
-        proposeTimes(MANY / 2);
-        assertThat(log.entry(1).commands()).hasSizeGreaterThan(MANY * 3 / 4);
-    }
-
-    @Test
-    void aBatchWaitsForCallersOnlyBriefly() {
-        answerManyCallers();
-        proposeTimes(1);
-        assertThat(log.size()).isEqualTo(1);
-
-        ticker.advance(Duration.ofMillis(4));
-        timers.runAll();
-        assertThat(log.size()).isEqualTo(2);
-    }
-
-    @Test
-    void aGroupDoesNotWaitForCallersThatWereJustAnswered() {
-        answerManyCallers();
-
-        var _ = ProposalGroup.of(() -> proposals.propose(put("b")));
-
-        assertThat(log.entry(1).commands()).containsExactly(put("b"));
-    }
-
     private void useAllRules() {
         proposals = proposals(EnumSet.allOf(SchedulingRule.class), 1000, 1000);
-    }
-
-    private void answerManyCallers() {
-        useAllRules();
-        var _ = ProposalGroup.of(() -> proposeTimes(MANY));
-        ticker.advance(Duration.ofMillis(1));
-        log.end(new Outcome.Committed());
     }
 
     private List<CompletableFuture<Result>> proposeTimes(int times) {

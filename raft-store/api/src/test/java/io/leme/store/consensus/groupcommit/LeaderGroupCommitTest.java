@@ -15,15 +15,17 @@ import org.junit.jupiter.api.Test;
 final class LeaderGroupCommitTest {
     private static final int MAX_ENTRY_BYTES = 10;
     private static final String LARGE = "x".repeat(WriteScheduler.LARGE_BYTES);
+    private static final String WHOLE_BUDGET = "x".repeat(WriteScheduler.BUDGET_BYTES);
 
     private final List<String> entries = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+    private final ManualTicker ticker = new ManualTicker();
     private final LeaderGroupCommit leader =
             new LeaderGroupCommit(
-                    new LeaderGroupCommit.Log(this::log, MAX_ENTRY_BYTES, () -> 3, () -> 0),
+                    new LeaderGroupCommit.Log(this::log, MAX_ENTRY_BYTES, () -> 0),
                     EnumSet.allOf(SchedulingRule.class),
-                    new ManualTicker(),
+                    ticker,
                     (_, _) -> {});
 
     @Test
@@ -69,11 +71,36 @@ final class LeaderGroupCommitTest {
 
     @Test
     void aLargeEntryLeavesBehindOneEntryButNotBehindTwo() {
-        append("one", LARGE, LARGE);
+        append("one");
+        ticker.advance(LeaderGroupCommit.AFTER_SMALL_ENVELOPE);
+        append(LARGE, LARGE);
         assertThat(entries).containsExactly("one", LARGE);
 
         outcomes.getFirst().complete(new Outcome.Committed());
         assertThat(entries).containsExactly("one", LARGE, LARGE);
+    }
+
+    @Test
+    void aSmallEnvelopeOvertakesTheLargeOnesThatExceedTheBudget() {
+        append("one");
+        outcomes.getFirst().complete(new Outcome.Committed());
+
+        append(WHOLE_BUDGET, WHOLE_BUDGET, "two");
+        assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two");
+
+        outcomes.get(1).complete(new Outcome.Unknown("deposed"));
+        assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two", WHOLE_BUDGET);
+    }
+
+    @Test
+    void largeEnvelopesOverlapAgainWhenSmallOnesHaveEnded() {
+        append("one");
+        outcomes.getFirst().complete(new Outcome.Committed());
+        ticker.advance(LeaderGroupCommit.AFTER_SMALL_ENVELOPE);
+
+        append(WHOLE_BUDGET, WHOLE_BUDGET);
+
+        assertThat(entries).containsExactly("one", WHOLE_BUDGET, WHOLE_BUDGET);
     }
 
     private void append(String... envelopes) {

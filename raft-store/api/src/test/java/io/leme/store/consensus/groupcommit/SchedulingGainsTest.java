@@ -33,12 +33,15 @@ final class SchedulingGainsTest {
         FEW_CALLERS(new Hardware(MILLI / 2, 2 * MILLI), new Callers(24, 1000, 0), NOBODY),
         DISTANT(new Hardware(40 * MILLI, MILLI), new Callers(20, 3000, 20 * MILLI), NOBODY),
         MANY_CALLERS(new Hardware(MILLI / 2, MILLI), new Callers(256, 256, 0), NOBODY),
-        OWN_PACE(new Hardware(MILLI / 2, MILLI), new Callers(3000, 256, 100 * MILLI), NOBODY),
         LARGE_VALUES(new Hardware(MILLI / 2, 2 * MILLI), new Callers(64, 30_000, 0), NOBODY),
         BESIDE_FLOOD(
                 new Hardware(MILLI / 2, MILLI),
                 new Callers(1, 1000, 10 * MILLI),
-                new Callers(32, 200_000, 0));
+                new Callers(32, 200_000, 0)),
+        BESIDE_LARGE_FLOOD(
+                new Hardware(MILLI / 2, MILLI),
+                new Callers(1, 1000, 10 * MILLI),
+                new Callers(32, 500_000, 0));
 
         final Hardware hardware;
         final Callers measured;
@@ -57,8 +60,9 @@ final class SchedulingGainsTest {
         Load load =
                 switch (rule) {
                     case TURNS -> Load.BESIDE_FLOOD;
+                    case SMALL_FIRST -> Load.BESIDE_LARGE_FLOOD;
                     case FORWARD_AT_ONCE -> Load.FEW_CALLERS;
-                    case JOIN, GATHER -> Load.MANY_CALLERS;
+                    case JOIN -> Load.MANY_CALLERS;
                     case PIPELINE -> Load.DISTANT;
                     case OVERLAP_LARGE -> Load.LARGE_VALUES;
                 };
@@ -73,14 +77,6 @@ final class SchedulingGainsTest {
 
     private static Set<SchedulingRule> without(SchedulingRule rule) {
         return EnumSet.complementOf(EnumSet.of(rule));
-    }
-
-    @Test
-    void gatheringDoesNotGrowWithoutEndForCallersAtTheirOwnPace() {
-        assertThat(
-                        meanNanos(Load.OWN_PACE, ALL)
-                                / meanNanos(Load.OWN_PACE, without(SchedulingRule.GATHER)))
-                .isLessThan(2);
     }
 
     private static double meanNanos(Load load, Set<SchedulingRule> rules) {

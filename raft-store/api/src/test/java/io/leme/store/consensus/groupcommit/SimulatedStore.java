@@ -41,10 +41,9 @@ final class SimulatedStore {
 
         members = IntStream.range(0, 3).mapToObj(id -> new Member(id, rules)).toList();
 
-        var log =
-                new LeaderGroupCommit.Log(
-                        this::replicate, 8 << 20, members::size, hardware::roundTripNanos);
+        var log = new LeaderGroupCommit.Log(this::replicate, 8 << 20, hardware::roundTripNanos);
         leader = new LeaderGroupCommit(log, rules, time, DelayedExecutor.on(time));
+        leader.synced(hardware.syncNanos);
     }
 
     /// Sends a command to a member, and runs `answered` when the answer is back at the client.
