@@ -50,6 +50,7 @@
     <allow pkg="io.leme.gateway.history.store"/>
     <allow pkg="io.leme.gateway.configfile"/>
     <allow pkg="io.leme.gateway.kubeconfig"/>
+    <allow pkg="io.leme.gateway.outbound"/>
     <!-- The credentials of a kubeconfig. -->
     <allow class="io.leme.gateway.webhook.WebhookUser"/>
     <allow class="io.leme.gateway.webhook.WebhookClient.AuthorizationHeader"/>

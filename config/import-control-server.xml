@@ -182,6 +182,7 @@
 
     <subpackage name="store">
       <allow class="io.leme.gateway.http.filter.SourceIps"/>
+      <allow pkg="io.leme.gateway.outbound"/>
       <allow pkg="io.leme.gateway.telemetry"/>
     </subpackage>
   </subpackage>

@@ -31,7 +31,9 @@ add_class_path() {
   find_jars "$1"
   for jar in "${jars[@]}"; do
     case ${variant:-}/${jar##*/} in
-      -terminal/leme-store-* | -terminal/grpc-services-*) others+=:$jar ;;
+      -terminal/leme-store-* | -terminal/grpc-services-* | -terminal/jackson-datatype-*) others+=:$jar ;;
+      -terminal/netty-*-dns-* | -terminal/netty-*-haproxy-* | -terminal/netty-*-windows-*) others+=:$jar ;;
+      -terminal/netty-transport-native-unix-common-*-*_64.jar) others+=:$jar ;;
       */leme-* | */bouncycastle.jar | */bc*-jdk* | */failureaccess-* | */grpc-* | */guava-* | */jackson-*) path+=:$jar ;;
       */netty-* | */nimbus-* | */perfmark-* | */protobuf-java-[0-9]* | */slf4j-api-* | */snakeyaml-*) path+=:$jar ;;
       -terminal/*.jar) others+=:$jar ;;

@@ -30,8 +30,8 @@ public final class TerminalMain {
         System.exit(code);
     }
 
-    /// The JDK spends 60 ms on a table at its first use of the curve P-256, which the handshake
-    /// with a gateway would wait for.
+    /// The JDK spends 60 ms on a table at its first use of the curve P-256, which the check of a
+    /// gateway's certificate would wait for.
     private static KeyPair prepareCurve() throws GeneralSecurityException {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
         generator.initialize(256);

@@ -5,24 +5,28 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.configfile.ConfigFileException;
+import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.outbound.TlsLibrary;
 import io.leme.gateway.webhook.WebhookClient;
 import io.leme.gateway.webhook.WebhookUser;
 import io.leme.machinery.meta.status.GoText;
-import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Proxy;
 import java.net.ProxySelector;
+import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
+import java.security.PublicKey;
+import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// One context of a user's kubeconfig files.
@@ -32,11 +36,10 @@ public final class ClientKubeconfig {
     private final ConfigField user;
 
     /// @param server the URL, which may have a path
-    /// @param client has the settings for TLS and the proxy
-
     public record Connection(
             String server,
-            HttpClient.Builder client,
+            DialOptions options,
+            TlsLibrary library,
             WebhookClient.AuthorizationHeader authorization) {}
 
     /// A program that prints an `ExecCredential`.
@@ -177,26 +180,48 @@ public final class ClientKubeconfig {
         return credentials;
     }
 
-    /// Prepares a client of the JDK with the [#cluster] and the [#credentials].
+    /// Prepares requests with the [#cluster] and the [#credentials].
     public Connection connect(Optional<JsonNode> execStatus) {
-        Optional<InetSocketAddress> proxy = cluster.at("proxy-url").parsed(ClientKubeconfig::proxy);
+        Optional<HttpUrl> proxy = cluster.at("proxy-url").parsed(HttpUrl::parseProxy);
         KubeconfigCluster server = cluster();
         WebhookUser credentials = credentials(server, execStatus);
-        try {
-            HttpClient.Builder client = server.client(credentials.identity().get());
-            proxy.ifPresent(address -> client.proxy(ProxySelector.of(address)));
-            return new Connection(server.server().toString(), client, credentials.authorization());
-        } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
-            throw new ConfigFileException(cluster.source().file(), e);
-        }
+        var options =
+                new DialOptions(
+                        server.authorities(),
+                        credentials.identity().get(),
+                        server.serverName(),
+                        Optional.empty(),
+                        proxy.or(() -> proxyOfJvm(server.server())),
+                        false);
+        return new Connection(
+                server.server().toString(), options, library(options), credentials.authorization());
     }
 
-    private static InetSocketAddress proxy(String text) {
-        var url = Pattern.compile("http://([^/@]+):(\\d{1,5})/?").matcher(text);
-        if (!url.matches() || Integer.parseInt(url.group(2)) > 0xFFFF) {
-            throw new IllegalArgumentException("only http://HOST:PORT is supported");
-        }
-        return new InetSocketAddress(url.group(1), Integer.parseInt(url.group(2)));
+    /// The one that properties such as `https.proxyHost` name.
+    private static Optional<HttpUrl> proxyOfJvm(HttpUrl server) {
+        return ProxySelector.getDefault().select(URI.create(server.origin().toString())).stream()
+                .findFirst()
+                .filter(proxy -> proxy.type() == Proxy.Type.HTTP)
+                .map(proxy -> HttpUrl.of("http", (InetSocketAddress) proxy.address()));
+    }
+
+    /// Takes the quicker one only for `leme up`, whose keys it is known to support. A user's key
+    /// may be of any kind there too.
+    private TlsLibrary library(DialOptions options) {
+        List<X509Certificate> known = new ArrayList<>(options.authorities().orElse(List.of()));
+        boolean isOfUp =
+                clusterName().equals("leme") && !known.isEmpty() && options.proxy().isEmpty();
+        options.identity().ifPresent(own -> known.add(own.certificate()));
+        return isOfUp && known.stream().allMatch(ClientKubeconfig::hasCommonKey)
+                ? TlsLibrary.BORINGSSL
+                : TlsLibrary.JDK;
+    }
+
+    private static boolean hasCommonKey(X509Certificate certificate) {
+        PublicKey key = certificate.getPublicKey();
+        return key instanceof ECKey curve
+                ? curve.getParams().getOrder().bitLength() == 256
+                : key.getAlgorithm().equals("RSA");
     }
 
     /// The credentials of a plugin in the form of those in a file.

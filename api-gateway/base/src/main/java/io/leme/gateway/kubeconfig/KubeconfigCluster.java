@@ -1,20 +1,12 @@
 package io.leme.gateway.kubeconfig;
 
-import io.leme.common.tls.Identity;
 import io.leme.gateway.configfile.ConfigField;
 import io.leme.gateway.outbound.HttpUrl;
-import io.leme.machinery.pki.ClientTls;
 import io.leme.machinery.pki.PemFiles;
-import java.io.IOException;
 import java.net.IDN;
-import java.net.http.HttpClient;
-import java.security.GeneralSecurityException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SNIHostName;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 
 /// The cluster of a kubeconfig: a server, and how it is verified.
 ///
@@ -28,7 +20,7 @@ public record KubeconfigCluster(
         cluster.at("server").requiredText();
         Optional<HttpUrl> address = cluster.at("server").parsed(HttpUrl::parse);
         String name =
-                address.filter(HttpUrl::isSecure)
+                address.filter(url -> url.isSecure() && cluster.at("tls-server-name").isPresent())
                         .map(_ -> serverName(cluster.at("tls-server-name")))
                         .orElse("");
         return new KubeconfigCluster(address, authorities(cluster), name);
@@ -41,20 +33,6 @@ public record KubeconfigCluster(
 
     boolean isSecure() {
         return address.filter(HttpUrl::isSecure).isPresent();
-    }
-
-    /// For the commands of the terminal.
-    ///
-    /// @param identity the client certificate
-    /// @throws IllegalArgumentException if the JDK refuses the name of the server
-    HttpClient.Builder client(Optional<Identity> identity)
-            throws GeneralSecurityException, IOException {
-        SSLContext tls = ClientTls.of(authorities, identity);
-        SSLParameters parameters = tls.getDefaultSSLParameters();
-        if (!serverName.isEmpty()) {
-            parameters.setServerNames(List.of(new SNIHostName(serverName)));
-        }
-        return HttpClient.newBuilder().sslContext(tls).sslParameters(parameters);
     }
 
     private static Optional<List<X509Certificate>> authorities(ConfigField cluster) {

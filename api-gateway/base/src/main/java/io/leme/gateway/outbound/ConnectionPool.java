@@ -17,12 +17,14 @@ final class ConnectionPool {
 
     private final ProxyRules proxies;
     private final Http2Options http2;
+    private final TlsLibrary library;
 
     /// The lists are replaced and never changed. The oldest connection is first, so that those of a
     /// burst become idle.
     private final Map<ConnectionRoute, List<PooledConnection>> open = new ConcurrentHashMap<>();
 
-    ConnectionPool(Map<String, String> environment) {
+    ConnectionPool(Map<String, String> environment, TlsLibrary library) {
+        this.library = library;
         this.proxies = new ProxyRules(environment);
         this.http2 = Http2Options.of(environment);
     }
@@ -47,13 +49,18 @@ final class ConnectionPool {
     PooledConnection dial(ConnectionRoute route, WaitLimit limit)
             throws IOException, InterruptedException {
         PooledConnection made =
-                new Dialer(route, http2, () -> closeIdle(route, MAX_IDLE_PER_ROUTE), limit).dial();
+                new Dialer(route, http2, library, () -> closeIdle(route, MAX_IDLE_PER_ROUTE), limit)
+                        .dial();
         open.merge(
                 route,
                 List.of(made),
                 (old, added) -> Stream.concat(old.stream(), added.stream()).toList());
         var _ = made.channel().closeFuture().addListener(_ -> remove(route, made));
         return made;
+    }
+
+    void closeIdle() {
+        open.keySet().forEach(this::closeIdle);
     }
 
     void closeIdle(ConnectionRoute route) {

@@ -2,7 +2,10 @@ package io.leme.gateway.outbound;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.leme.common.tls.IdentityKeyManager;
 import io.leme.machinery.clock.WaitLimit;
+import io.leme.machinery.pki.ClientTls;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
@@ -14,6 +17,7 @@ import io.netty.handler.proxy.HttpProxyHandler;
 import io.netty.handler.proxy.ProxyConnectException;
 import io.netty.handler.proxy.ProxyHandler;
 import io.netty.handler.proxy.Socks5ProxyHandler;
+import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.NetUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
@@ -40,7 +44,12 @@ import jdk.net.ExtendedSocketOptions;
 ///
 /// @param onIdle runs whenever the connection has no request any more
 /// @param limit of the request that needs the connection
-record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLimit limit) {
+record Dialer(
+        ConnectionRoute route,
+        Http2Options http2,
+        TlsLibrary library,
+        Runnable onIdle,
+        WaitLimit limit) {
     private static final long MAX_CONNECT_MILLIS = 30_000;
     private static final long MIN_CONNECT_MILLIS = 2_000;
     private static final int KEEP_ALIVE_SECONDS = 30;
@@ -228,12 +237,26 @@ record Dialer(ConnectionRoute route, Http2Options http2, Runnable onIdle, WaitLi
     }
 
     private SslHandler tls(String host, boolean offersHttp2) throws IOException {
-        return tls(route.options().tls(), host, route.origin().port(), offersHttp2);
+        DialOptions options = route.options();
+        if (library == TlsLibrary.JDK) {
+            return tls(options.tls(), host, route.origin().port(), offersHttp2);
+        }
+        var builder =
+                SslContextBuilder.forClient()
+                        .trustManager(ClientTls.trustManager(options.authorities()));
+        options.identity().map(IdentityKeyManager::new).ifPresent(builder::keyManager);
+        return builder.build()
+                .newHandler(ByteBufAllocator.DEFAULT, serverName(host), route.origin().port());
+    }
+
+    /// Without a dot at the end, or the zone of an address.
+    private static String serverName(String host) {
+        return host.replaceFirst("\\.$|%.*", "");
     }
 
     /// Netty gives the handshake ten seconds, as client-go does.
     static SslHandler tls(SSLContext context, String host, int port, boolean offersHttp2) {
-        String name = host.replaceFirst("\\.$|%.*", "");
+        String name = serverName(host);
         SSLEngine engine = context.createSSLEngine(name, port);
         engine.setUseClientMode(true);
         SSLParameters parameters = engine.getSSLParameters();

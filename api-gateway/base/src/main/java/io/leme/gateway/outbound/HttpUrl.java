@@ -39,6 +39,8 @@ public record HttpUrl(
                     "(?:(?<scheme>[a-zA-Z][a-zA-Z0-9+.-]*):)?"
                             + "(?://(?:(?<user>[^/?#]*)@)?(?<server>[^/?#]*))?"
                             + "(?<path>[^?#]*)(?:\\?(?<query>[^#]*))?(?:#.*)?");
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w-]{1,63}(\\.[\\w-]{1,63}){0,9}");
+
     private static final Pattern SERVER =
             Pattern.compile(
                     "(?:\\[(?<ip>[\\p{XDigit}.]*:[\\p{XDigit}:.]+(?:%25[\\w.-]+)?)]"
@@ -82,7 +84,7 @@ public record HttpUrl(
                         scheme,
                         Optional.ofNullable(url.group("user")).map(HttpUrl::userInfo),
                         server.group("ip") == null
-                                ? IDN.toASCII(group(server, "name"))
+                                ? asciiName(group(server, "name"))
                                 : decoded(group(server, "ip")),
                         server.group("port") == null ? -1 : Integer.parseInt(group(server, "port")),
                         "",
@@ -93,6 +95,11 @@ public record HttpUrl(
     /// Like [#parse(String)], with the schemes of proxies.
     public static HttpUrl parseProxy(String text) {
         return parse(text, PORTS.keySet(), "must be an http, https or socks5 URL");
+    }
+
+    /// Spares a command the 10 ms in which [IDN] loads its tables, if the name is plain.
+    private static String asciiName(String name) {
+        return PLAIN_NAME.matcher(name).matches() ? name : IDN.toASCII(name);
     }
 
     /// The URL of an address, with the name by which it was found, if any.

@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ public final class OutboundClient {
     private static final int MAX_DRAINED_BYTES = 2048;
 
     private final Map<String, String> environment;
+    private final TlsLibrary library;
     private @Nullable ConnectionPool pool;
 
     /// With the proxies and the settings of HTTP/2 that the variables of the process name.
@@ -35,7 +38,33 @@ public final class OutboundClient {
     }
 
     OutboundClient(Map<String, String> environment) {
+        this(environment, TlsLibrary.JDK);
+    }
+
+    /// @param environment the variables that name proxies and the settings of HTTP/2
+    public OutboundClient(Map<String, String> environment, TlsLibrary library) {
         this.environment = environment;
+        this.library = library;
+    }
+
+    /// Sends a request on a thread of its own, follows no redirect, and reads the response as text.
+    public CompletableFuture<OutboundResponse<String>> fetchText(
+            OutboundRequest request, Duration timeout, long maxBytes) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        var response = fetch(request, _ -> false, timeout, maxBytes);
+                        return response.withBody(new String(response.body(), UTF_8));
+                    } catch (IOException | InterruptedException failure) {
+                        throw new CompletionException(failure);
+                    }
+                },
+                Thread::startVirtualThread);
+    }
+
+    /// Ends the idle connections now.
+    public void closeIdle() {
+        pool().closeIdle();
     }
 
     /// Sends a request, and reads the whole response.
@@ -114,7 +143,7 @@ public final class OutboundClient {
     /// Made by the first request, so that a gateway that calls nobody loads nothing of it.
     private synchronized ConnectionPool pool() {
         if (pool == null) {
-            pool = new ConnectionPool(environment);
+            pool = new ConnectionPool(environment, library);
         }
         return pool;
     }

@@ -18,7 +18,7 @@ public record OutboundResponse<B>(
                 .findFirst();
     }
 
-    <T> OutboundResponse<T> withBody(T other) {
+    public <T> OutboundResponse<T> withBody(T other) {
         return new OutboundResponse<>(url, status, fields, other);
     }
 }

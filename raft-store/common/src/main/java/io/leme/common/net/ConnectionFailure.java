@@ -55,7 +55,8 @@ public final class ConnectionFailure {
     }
 
     private static @Nullable String byText(String text) {
-        if (text.matches(".*(not an ssl/tls record|unrecognized ssl message).*")) {
+        if (text.matches(
+                ".*(not an ssl/tls record|unrecognized ssl message|http response to https).*")) {
             return "this port does not serve TLS; use http://";
         }
         if (text.matches(".*alert.*(certificate|unknown.ca).*")) {
@@ -65,13 +66,15 @@ public final class ConnectionFailure {
             return "this port does not serve gRPC, or expects https://";
         }
         if (text.matches(
-                ".*(connection reset|broken pipe|eof reached|terminated the handshake).*")) {
+                "eof|.*(connection reset|broken pipe|eof reached|terminated the handshake).*")) {
             return CLOSED;
         }
         if (text.contains("connection refused")) {
             return "connection refused";
         }
-        return text.contains("timed out") ? SILENT : null;
+        return text.matches(".*(timed out|handshake timeout|context deadline exceeded).*")
+                ? SILENT
+                : null;
     }
 
     private static String firstLine(Throwable cause) {

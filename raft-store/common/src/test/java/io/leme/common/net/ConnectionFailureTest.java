@@ -17,6 +17,9 @@ class ConnectionFailureTest {
         "fatal alert: bad_certificate, the server requires a client certificate that it trusts",
         "Connection refused: /127.0.0.1:1, connection refused",
         "Connection reset by peer, the server closed the connection",
+        "EOF, the server closed the connection",
+        "context deadline exceeded, no answer in time",
+        "http: server gave HTTP response to HTTPS client, this port does not serve TLS; use http://",
         "'Disk on fire\nChannel Pipeline: []', Disk on fire",
         ", the connection failed"
     })

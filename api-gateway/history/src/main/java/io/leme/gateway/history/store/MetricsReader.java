@@ -1,26 +1,21 @@
 package io.leme.gateway.history.store;
 
 import io.leme.client.config.Endpoint;
-import io.leme.machinery.pki.ClientTls;
+import io.leme.gateway.outbound.DialOptions;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.outbound.OutboundClient;
+import io.leme.gateway.outbound.OutboundRequest;
+import io.leme.gateway.outbound.TlsLibrary;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
-import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
 
 /// Reads `/metrics` at the client ports of members.
 public final class MetricsReader implements AutoCloseable {
@@ -29,35 +24,25 @@ public final class MetricsReader implements AutoCloseable {
     private static final String PATH =
             "/metrics?prefix=leme_&prefix=etcd_disk_wal_fsync&prefix=etcd_server_quota";
 
-    private final Map<Boolean, HttpClient> clientsByTls = new ConcurrentHashMap<>();
+    private final OutboundClient client = new OutboundClient(Map.of(), TlsLibrary.BORINGSSL);
+    private final DialOptions options;
     private final boolean hasTlsFiles;
 
     /// @throws IllegalArgumentException if a file is unusable
     public MetricsReader(Optional<Path> authority, Optional<IdentityFiles> identity) {
         this.hasTlsFiles = authority.isPresent() || identity.isPresent();
-        if (hasTlsFiles) {
-            try {
-                SSLContext context =
-                        ClientTls.trusting(
-                                authority.map(PemFiles::certificates).orElse(List.of()),
-                                identity.map(IdentityFiles::read));
-                clientsByTls.put(true, builder(true).sslContext(context).build());
-            } catch (GeneralSecurityException | IOException | PkiException unusable) {
-                throw new IllegalArgumentException(unusable.getMessage(), unusable);
-            }
+        try {
+            this.options =
+                    new DialOptions(
+                            Optional.of(authority.map(PemFiles::certificates).orElse(List.of())),
+                            identity.map(IdentityFiles::read),
+                            "",
+                            Optional.empty(),
+                            Optional.empty(),
+                            false);
+        } catch (PkiException unusable) {
+            throw new IllegalArgumentException(unusable.getMessage(), unusable);
         }
-    }
-
-    /// Without a context of its own, the client would read the platform's CAs, which takes 50 ms.
-    private static HttpClient.Builder builder(boolean tls) {
-        HttpClient.Builder builder =
-                HttpClient.newBuilder()
-                        .version(HttpClient.Version.HTTP_1_1)
-                        .proxy(HttpClient.Builder.NO_PROXY);
-        return tls
-                ? builder
-                : builder.sslContext(new SSLContext(null, null, "none") {})
-                        .sslParameters(new SSLParameters());
     }
 
     boolean usesTls(Endpoint endpoint) {
@@ -73,19 +58,13 @@ public final class MetricsReader implements AutoCloseable {
         if (endpoint.security() == Endpoint.Security.IN_PROCESS) {
             return CompletableFuture.completedFuture(MetricsPage.NONE);
         }
-        URI url =
-                URI.create(
-                        (usesTls(endpoint) ? "https://" : "http://") + endpoint.authority() + PATH);
-        HttpClient http =
-                clientsByTls.computeIfAbsent(usesTls(endpoint), tls -> builder(tls).build());
-        return StoreStatus.within(
+        String url = (usesTls(endpoint) ? "https://" : "http://") + endpoint.authority() + PATH;
+        return client.fetchText(
+                        OutboundRequest.get(HttpUrl.parse(url), options),
                         patience,
-                        http.sendAsync(
-                                HttpRequest.newBuilder(url).build(),
-                                BodyHandlers.limiting(
-                                        BodyHandlers.ofString(), MetricsPage.MAX_BYTES)))
+                        MetricsPage.MAX_BYTES)
                 .thenApply(page ->
-                        page.statusCode() == HttpURLConnection.HTTP_OK
+                        page.status() == HttpURLConnection.HTTP_OK
                                 ? new MetricsPage(page.body())
                                 : MetricsPage.NONE)
                 .exceptionally(_ -> MetricsPage.NONE);
@@ -93,6 +72,6 @@ public final class MetricsReader implements AutoCloseable {
 
     @Override
     public void close() {
-        clientsByTls.values().forEach(HttpClient::shutdownNow);
+        client.closeIdle();
     }
 }

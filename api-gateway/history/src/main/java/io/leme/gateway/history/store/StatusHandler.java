@@ -25,6 +25,11 @@ public final class StatusHandler implements Handler {
     private final Handler routes;
     private @Nullable CompletableFuture<byte[]> latest;
 
+    /// Made at the first request, and kept because it has then inspected the records.
+    private static final class Mapper {
+        static final JsonMapper JSON = new JsonMapper();
+    }
+
     public StatusHandler(Supplier<List<StoreHealth>> survey, Handler routes) {
         this.survey = survey;
         this.routes = routes;
@@ -51,8 +56,8 @@ public final class StatusHandler implements Handler {
                     CompletableFuture.supplyAsync(
                             () ->
                                     JsonText.compact(
-                                            new JsonMapper()
-                                                    .valueToTree(Map.of("stores", survey.get()))),
+                                            Mapper.JSON.valueToTree(
+                                                    Map.of("stores", survey.get()))),
                             Thread::startVirtualThread);
         }
         return latest;

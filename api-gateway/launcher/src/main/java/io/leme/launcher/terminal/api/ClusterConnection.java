@@ -5,29 +5,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.net.ConnectionFailure;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.ClientKubeconfig;
+import io.leme.gateway.outbound.HttpUrl;
+import io.leme.gateway.outbound.OutboundClient;
+import io.leme.gateway.outbound.OutboundRequest;
+import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.codec.JsonText;
-import io.leme.machinery.pki.ClientTls;
 import java.io.IOException;
-import java.net.ConnectException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
-import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLException;
 
 /// Sends requests with JSON to an API server. The server's warnings are shown once each.
 ///
@@ -38,7 +35,6 @@ import javax.net.ssl.SSLHandshakeException;
 public final class ClusterConnection implements AutoCloseable {
     public static final String JSON = "application/json";
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
     private static final int TOO_MANY_REQUESTS = 429;
     private static final int MAX_ATTEMPTS = 5;
@@ -49,7 +45,7 @@ public final class ClusterConnection implements AutoCloseable {
     private final Terminal terminal;
     private final Set<String> warnings = new HashSet<>();
     private ClientKubeconfig.Connection connection;
-    private HttpClient client;
+    private OutboundClient client;
     private boolean hasAnswered;
 
     ClusterConnection(
@@ -58,7 +54,7 @@ public final class ClusterConnection implements AutoCloseable {
         this.headers = headers;
         this.terminal = terminal;
         this.connection = connect(config, terminal);
-        this.client = client(connection);
+        this.client = new OutboundClient(Map.of(), connection.library());
     }
 
     /// The URL of the server, without a slash at its end.
@@ -82,7 +78,7 @@ public final class ClusterConnection implements AutoCloseable {
 
     /// @param accept a media type whose text is JSON
     public ObjectNode get(ApiPath path, String accept) {
-        return call(path, request -> request.header("Accept", accept).GET());
+        return call(path, request -> request.with("accept", accept));
     }
 
     public ObjectNode post(ApiPath path, ObjectNode body) {
@@ -93,25 +89,20 @@ public final class ClusterConnection implements AutoCloseable {
         return call(
                 path,
                 request ->
-                        request.header("Accept", JSON)
-                                .header("Content-Type", contentType)
-                                .method(
-                                        method,
-                                        BodyPublishers.ofByteArray(JsonText.compact(body))));
+                        request.with("accept", JSON)
+                                .with("content-type", contentType)
+                                .withMethod(method, List.of(JsonText.compact(body))));
     }
 
     /// Sends one GET with these credentials to any server of the cluster, and takes any status.
-    public CompletableFuture<HttpResponse<String>> probe(
+    public CompletableFuture<OutboundResponse<String>> probe(
             String server, ApiPath path, Duration patience, int maxBytes) {
-        return client.sendAsync(
-                        request(server, path, HttpRequest.Builder::GET),
-                        BodyHandlers.limiting(BodyHandlers.ofString(), maxBytes))
-                .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS);
+        return client.fetchText(request(server, path), patience, maxBytes);
     }
 
     @Override
     public void close() {
-        client.shutdownNow();
+        client.closeIdle();
     }
 
     private static ClientKubeconfig.Connection connect(ClientKubeconfig config, Terminal terminal) {
@@ -123,31 +114,25 @@ public final class ClusterConnection implements AutoCloseable {
         }
     }
 
-    private static HttpClient client(ClientKubeconfig.Connection connection) {
-        return connection
-                .client()
-                .version(HttpClient.Version.HTTP_1_1)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .build();
-    }
-
     /// Repeats only what the server has refused without acting on it: a request for which it had no
     /// room, or whose credentials from a plugin have expired.
-    private ObjectNode call(ApiPath path, UnaryOperator<HttpRequest.Builder> details) {
+    private ObjectNode call(ApiPath path, UnaryOperator<OutboundRequest> details) {
         try {
-            HttpResponse<byte[]> response = exchange(path, details);
-            if (response.statusCode() == HttpURLConnection.HTTP_UNAUTHORIZED
+            OutboundResponse<byte[]> response = exchange(path, details);
+            if (response.status() == HttpURLConnection.HTTP_UNAUTHORIZED
                     && config.execPlugin().isPresent()) {
                 connection = connect(config, terminal);
-                client.shutdownNow();
-                client = client(connection);
+                client.closeIdle();
+                client = new OutboundClient(Map.of(), connection.library());
                 response = exchange(path, details);
             }
-            for (int i = 1; i < MAX_ATTEMPTS && response.statusCode() == TOO_MANY_REQUESTS; i++) {
+            for (int i = 1; i < MAX_ATTEMPTS && response.status() == TOO_MANY_REQUESTS; i++) {
                 Thread.sleep(Duration.ofSeconds(i));
                 response = exchange(path, details);
             }
-            response.headers().allValues("Warning").forEach(this::warn);
+            response.fields().stream()
+                    .filter(field -> field.getKey().equals("warning"))
+                    .forEach(field -> warn(field.getValue()));
             return result(response);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -155,37 +140,44 @@ public final class ClusterConnection implements AutoCloseable {
         }
     }
 
-    private HttpResponse<byte[]> exchange(ApiPath path, UnaryOperator<HttpRequest.Builder> details)
+    private OutboundResponse<byte[]> exchange(ApiPath path, UnaryOperator<OutboundRequest> details)
             throws InterruptedException {
-        HttpRequest request = request(server(), path, details);
+        OutboundRequest request = details.apply(request(server(), path));
         try {
-            return client.send(request, BodyHandlers.ofByteArray());
-        } catch (ConnectException | HttpConnectTimeoutException e) {
-            throw new TerminalFailure(
-                    "can't connect to " + server() + ": " + ConnectionFailure.describe(e),
-                    "Start the server, or choose another with --context or --kubeconfig.");
-        } catch (SSLHandshakeException e) {
-            throw new TerminalFailure(
-                    "TLS with " + server() + " failed: " + ConnectionFailure.describe(e),
-                    "Check that the kubeconfig's certificates are those of this server.");
+            var response = client.stream(request, REQUEST_TIMEOUT);
+            try (InputStream body = response.body()) {
+                return response.withBody(body.readAllBytes());
+            }
         } catch (IOException e) {
+            String reason = ConnectionFailure.describe(e);
+            if (String.valueOf(e.getMessage()).matches("(?s)(dial|proxyconnect) tcp.*")) {
+                throw new TerminalFailure(
+                        "can't connect to " + server() + ": " + reason,
+                        "Start the server, or choose another with --context or --kubeconfig.");
+            }
+            if (e instanceof SSLException || e.getCause() instanceof SSLException) {
+                throw new TerminalFailure(
+                        "TLS with " + server() + " failed: " + reason,
+                        "Check that the kubeconfig's certificates are those of this server.");
+            }
             throw new TerminalFailure(
-                    "no answer from " + server() + ": " + ConnectionFailure.describe(e),
+                    "no answer from " + server() + ": " + reason,
                     request.method().equals("GET") ? "" : "The request may have taken effect.");
         }
     }
 
-    private HttpRequest request(
-            String server, ApiPath path, UnaryOperator<HttpRequest.Builder> details) {
+    private OutboundRequest request(String server, ApiPath path) {
         try {
-            var request =
-                    HttpRequest.newBuilder(url(server + path.text())).timeout(REQUEST_TIMEOUT);
-            headers.forEach((name, values) -> values.forEach(value -> request.header(name, value)));
+            List<Map.Entry<String, String>> fields = new ArrayList<>();
+            headers.forEach((name, values) ->
+                    values.forEach(
+                            value -> fields.add(Map.entry(name.toLowerCase(Locale.ROOT), value))));
             String authorization = connection.authorization().value();
             if (!authorization.isEmpty()) {
-                request.header("Authorization", authorization);
+                fields.add(Map.entry("authorization", authorization));
             }
-            return details.apply(request).build();
+            HttpUrl url = HttpUrl.parse(server + path.text());
+            return new OutboundRequest("GET", url, fields, List.of(), connection.options());
         } catch (IllegalArgumentException | IOException invalid) {
             throw new TerminalFailure("the request can't be sent: " + invalid.getMessage());
         }
@@ -198,8 +190,8 @@ public final class ClusterConnection implements AutoCloseable {
         }
     }
 
-    private ObjectNode result(HttpResponse<byte[]> response) {
-        int code = response.statusCode();
+    private ObjectNode result(OutboundResponse<byte[]> response) {
+        int code = response.status();
         Optional<ObjectNode> body = parse(response.body());
         if (code == HttpURLConnection.HTTP_BAD_REQUEST
                 && body.isEmpty()
@@ -228,10 +220,5 @@ public final class ClusterConnection implements AutoCloseable {
         } catch (IOException _) {
             return Optional.empty();
         }
-    }
-
-    private URI url(String text) {
-        URI url = URI.create(text);
-        return client.sslParameters().getServerNames() == null ? url : ClientTls.byAddress(url);
     }
 }

@@ -6,6 +6,7 @@ import io.leme.gateway.history.store.MetricsPage;
 import io.leme.gateway.history.store.StatusHandler;
 import io.leme.gateway.history.store.StoreHealth;
 import io.leme.gateway.history.store.StoreSurvey;
+import io.leme.gateway.outbound.OutboundResponse;
 import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.TerminalFailure;
@@ -16,7 +17,6 @@ import io.leme.launcher.terminal.status.StatusReport.Trouble;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import java.io.IOException;
 import java.net.HttpURLConnection;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ final class GatewaySurvey {
     private final ClusterConnection api;
     private final Map<String, CompletableFuture<?>> lastCalls = new TreeMap<>();
     private final CompletableFuture<GatewayHealth> selected;
-    private final CompletableFuture<HttpResponse<String>> ofUp;
+    private final CompletableFuture<OutboundResponse<String>> ofUp;
     private final Optional<JsonNode> up;
     private final List<CompletableFuture<GatewayHealth>> listed = new ArrayList<>();
 
@@ -127,20 +127,23 @@ final class GatewaySurvey {
         return all;
     }
 
-    /// The gateway's survey of its stores; empty if it is too unwell to make one.
+    /// Has the gateway begin a survey of its stores, which takes longer than all other requests.
+    static CompletableFuture<OutboundResponse<String>> askForStores(ClusterConnection api) {
+        return api.probe(
+                api.server(),
+                new ApiPath(StatusHandler.PATH),
+                StoreSurvey.PATIENCE.multipliedBy(4),
+                MetricsPage.MAX_BYTES);
+    }
+
+    /// The result of [#askForStores]; empty if the gateway is too unwell to make one.
     ///
     /// @throws TerminalFailure if it refuses the user, or has no such survey
-    Optional<JsonNode> stores() {
+    Optional<JsonNode> stores(CompletableFuture<OutboundResponse<String>> survey) {
         requireRights(code(ofUp));
         if (code(ofUp) == 0 && selected.join().state() != GatewayState.READY) {
             return Optional.empty();
         }
-        var survey =
-                api.probe(
-                        api.server(),
-                        new ApiPath(StatusHandler.PATH),
-                        StoreSurvey.PATIENCE.multipliedBy(4),
-                        MetricsPage.MAX_BYTES);
         requireRights(code(survey));
         Optional<JsonNode> stores = document(survey).map(each -> each.get("stores"));
         if (stores.isEmpty() && selected.join().state() == GatewayState.READY) {
@@ -190,7 +193,7 @@ final class GatewaySurvey {
 
     /// Waits a little for the previous request to this server, and so usually takes over its
     /// connection. In a new JVM, a handshake takes longer than a request.
-    private CompletableFuture<HttpResponse<String>> get(String url, String path) {
+    private CompletableFuture<OutboundResponse<String>> get(String url, String path) {
         var turn = lastCalls.getOrDefault(url, CompletableFuture.allOf()).handle((_, _) -> true);
         turn = turn.completeOnTimeout(false, QUEUE_MILLIS, TimeUnit.MILLISECONDS);
         var target = new ApiPath(path);
@@ -202,7 +205,7 @@ final class GatewaySurvey {
     }
 
     /// Names the first check of `/readyz` that has failed, if there is one.
-    private static String failure(CompletableFuture<HttpResponse<String>> call) {
+    private static String failure(CompletableFuture<OutboundResponse<String>> call) {
         try {
             Matcher check = Pattern.compile("\\[-](\\S+)").matcher(call.join().body());
             return check.find()
@@ -214,18 +217,18 @@ final class GatewaySurvey {
     }
 
     /// 0 without an answer.
-    private static int code(CompletableFuture<HttpResponse<String>> call) {
-        return call.thenApply(HttpResponse::statusCode).exceptionally(_ -> 0).join();
+    private static int code(CompletableFuture<OutboundResponse<String>> call) {
+        return call.thenApply(OutboundResponse::status).exceptionally(_ -> 0).join();
     }
 
-    private static Optional<String> body(CompletableFuture<HttpResponse<String>> call) {
+    private static Optional<String> body(CompletableFuture<OutboundResponse<String>> call) {
         return code(call) == HttpURLConnection.HTTP_OK
                 ? Optional.of(call.join().body())
                 : Optional.empty();
     }
 
     /// Avoids Jackson's mapper, whose start takes 12 ms.
-    private static Optional<JsonNode> document(CompletableFuture<HttpResponse<String>> call) {
+    private static Optional<JsonNode> document(CompletableFuture<OutboundResponse<String>> call) {
         byte[] text = body(call).orElse("null").getBytes(StandardCharsets.UTF_8);
         try {
             return Optional.of(new JsonParsers().read(text, Set.of()).tree())

@@ -1,8 +1,5 @@
 package io.leme.launcher.terminal.status;
 
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.leme.common.cli.CommandLine;
 import io.leme.gateway.history.store.MetricsReader;
@@ -16,12 +13,10 @@ import io.leme.launcher.terminal.status.StatusReport.Trouble;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.launcher.terminal.top.EndpointOptions;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /// `leme status`. It asks the members itself if it has credentials for them, and otherwise has the
 /// gateway ask them.
@@ -114,24 +109,16 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
     }
 
     private StatusReport ofGateway(ClusterOptions cluster) {
-        // Jackson inspects the classes for 50 ms, in which the gateway can be asked.
-        var reader = CompletableFuture.supplyAsync(StatusCommand::storesReader);
         try (ClusterConnection api = cluster.connect(terminal)) {
+            var survey = GatewaySurvey.askForStores(api);
             var gateways = new GatewaySurvey(api);
-            Optional<JsonNode> survey = gateways.stores();
-            StoreHealth[] stores =
-                    survey.isEmpty() ? new StoreHealth[0] : reader.join().readValue(survey.get());
-            var remedies = new Remedies(gateways.setup(), ANY_DIRECTORY);
-            return diagnose(gateways.reportWith(List.of(stores)), remedies);
-        } catch (IOException _) {
-            throw new TerminalFailure("the gateway's report has an unknown form");
+            List<StoreHealth> stores =
+                    gateways.stores(survey)
+                            .map(each -> RecordReader.list(each, StoreHealth.class))
+                            .orElse(List.of());
+            return diagnose(
+                    gateways.reportWith(stores), new Remedies(gateways.setup(), ANY_DIRECTORY));
         }
-    }
-
-    private static ObjectReader storesReader() {
-        return new JsonMapper()
-                .readerFor(StoreHealth[].class)
-                .without(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
     }
 
     private StoreSurvey survey(EndpointOptions endpoints, MetricsReader metrics) {
