@@ -114,7 +114,7 @@ public record StatusCommand(CommandLine line, Terminal terminal) {
             var gateways = new GatewaySurvey(api);
             List<StoreHealth> stores =
                     gateways.stores(survey)
-                            .map(each -> RecordReader.list(each, StoreHealth.class))
+                            .map(each -> JsonRecords.list(each, StoreHealth.class))
                             .orElse(List.of());
             return diagnose(
                     gateways.reportWith(stores), new Remedies(gateways.setup(), ANY_DIRECTORY));

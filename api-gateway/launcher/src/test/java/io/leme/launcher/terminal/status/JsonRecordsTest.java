@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class RecordReaderTest {
+final class JsonRecordsTest {
     private final JsonMapper json = new JsonMapper();
 
     @Test
@@ -50,7 +50,7 @@ final class RecordReaderTest {
                         new SourceLag(List.of("https://source"), 0.5, ""),
                         List.of("an error"));
 
-        assertThat(RecordReader.list(json.valueToTree(List.of(store)), StoreHealth.class))
+        assertThat(JsonRecords.list(json.valueToTree(List.of(store)), StoreHealth.class))
                 .containsExactly(store);
     }
 
@@ -58,7 +58,7 @@ final class RecordReaderTest {
     void acceptsTheFieldsOfOtherReleases() throws Exception {
         JsonNode report = json.readTree("[{\"sizeBytes\": 5, \"later\": {}}]");
 
-        assertThat(RecordReader.list(report, MemberFigures.class))
+        assertThat(JsonRecords.list(report, MemberFigures.class))
                 .containsExactly(new MemberFigures(false, 0, 5, null, null, null, null, null));
     }
 
@@ -68,7 +68,7 @@ final class RecordReaderTest {
     void refusesAnotherForm(String text) throws Exception {
         JsonNode report = json.readTree(text);
 
-        assertThatThrownBy(() -> RecordReader.list(report, StoreHealth.class))
+        assertThatThrownBy(() -> JsonRecords.list(report, StoreHealth.class))
                 .isInstanceOf(TerminalFailure.class)
                 .hasMessageContaining("unknown form");
     }

@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the records of a gateway's report, because Jackson would inspect their classes for 50 ms.
 /// Unknown fields are ignored, and absent ones are null or zero, so that releases may differ.
-final class RecordReader {
-    private RecordReader() {}
+final class JsonRecords {
+    private JsonRecords() {}
 
     /// @throws TerminalFailure if the document does not fit the record
     static <R extends Record> List<R> list(JsonNode array, Class<R> type) {
@@ -44,7 +44,7 @@ final class RecordReader {
             return Arrays.stream(named.getEnumConstants())
                     .filter(each -> each.toString().equalsIgnoreCase(value.asText()))
                     .findAny()
-                    .orElseThrow(RecordReader::unknownForm);
+                    .orElseThrow(JsonRecords::unknownForm);
         }
         return type.equals(String.class) ? value.asText() : record(value, (Class<?>) type);
     }
