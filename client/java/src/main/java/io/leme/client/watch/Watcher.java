@@ -15,6 +15,12 @@ public interface Watcher extends AutoCloseable {
     /// request it again.
     void requestProgress();
 
+    /// Identifies the history of the store from which the events so far have come, for
+    /// [Watches#continues]. It is empty while the watcher is being connected.
+    default String lineage() {
+        return "";
+    }
+
     /// Ends the watcher. No call of the listener begins after this method has returned, except
     /// [WatchListener#onClosed], which is the last one. Further calls of this method have no
     /// effect.

@@ -2,6 +2,7 @@ package io.leme.client.watch;
 
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.function.Consumer;
 
@@ -37,5 +38,16 @@ public interface Watches {
     /// first list, after the listener has received it.
     default Watcher listAndWatch(KeyRange keys, ListWatchListener listener) {
         throw new UnsupportedOperationException("this client does not list and watch");
+    }
+
+    /// Asks whether the store has the history that a watcher has seen, before a saved copy of some
+    /// keys is continued. Leme detects a restore and another cluster. With etcd, only another
+    /// cluster's id is detected. Neither checks that the store has reached the revision.
+    ///
+    /// @param key any that the client may watch
+    /// @param lineage from [Watcher#lineage], and not empty
+    /// @param revision up to which the copy has every event
+    default CompletableFuture<Boolean> continues(KeyRange key, String lineage, long revision) {
+        throw new UnsupportedOperationException("this client does not compare histories");
     }
 }

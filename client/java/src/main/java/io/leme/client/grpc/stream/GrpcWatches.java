@@ -1,16 +1,19 @@
 package io.leme.client.grpc.stream;
 
+import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.ClientContext;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.Kv;
 import io.leme.client.watch.ListWatchListener;
+import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.client.watch.Watches;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Flow;
@@ -73,6 +76,31 @@ public final class GrpcWatches implements Watches, AutoCloseable {
         ListWatcher watcher = new ListWatcher(context, kv, this, keys, listener);
         watcher.list();
         return watcher;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> continues(KeyRange key, String lineage, long revision) {
+        WatchStream stream = newStream();
+        stream.runLocked(() -> stream.seen().restore(lineage, revision));
+        WatchListener ignoring =
+                new WatchListener() {
+                    @Override
+                    public void onEvents(WatchBatch batch) {}
+
+                    @Override
+                    public void onCompacted(long compactRevision) {}
+
+                    @Override
+                    public void onError(StoreException error) {}
+                };
+        var session =
+                new WatchSession(
+                        WatchRequest.of(key), ignoring, stream, bufferBytes, Runnable::run);
+        session.start();
+        CompletableFuture<Boolean> answer =
+                session.created().thenApply(created -> !stream.seen().isContradicted());
+        var unused = answer.whenComplete((same, failure) -> session.close());
+        return answer;
     }
 
     WatchSession newSession(WatchRequest request, WatchListener listener, Executor executor) {

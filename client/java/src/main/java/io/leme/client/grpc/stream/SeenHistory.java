@@ -2,6 +2,7 @@ package io.leme.client.grpc.stream;
 
 import io.grpc.Metadata;
 import io.leme.wire.rpc.ResponseHeader;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// What a watch stream has seen of its store's history. It shows that to the member of its next
@@ -19,6 +20,33 @@ final class SeenHistory {
 
     private long revision;
     private long term;
+    private long clusterId;
+    private volatile boolean contradicted;
+    private volatile String summary = "";
+
+    /// The cluster's id, the term and the lineage; empty before the first response. Needs no lock.
+    String summary() {
+        return summary;
+    }
+
+    /// Takes over the [#summary] of an earlier stream, which had come to a revision.
+    ///
+    /// @throws IllegalArgumentException if the text is no summary
+    void restore(String earlier, long reached) {
+        String[] parts = earlier.split(" ", -1);
+        if (parts.length != 3) {
+            throw new IllegalArgumentException("not a lineage: " + earlier);
+        }
+        clusterId = Long.parseLong(parts[0]);
+        term = Long.parseLong(parts[1]);
+        lineage = parts[2].isEmpty() ? null : parts[2];
+        revision = reached;
+    }
+
+    /// Whether a member has denied the history, or has answered for another cluster.
+    boolean isContradicted() {
+        return contradicted;
+    }
 
     Metadata addTo(Metadata request) {
         request.put(LINEAGE, lineage == null ? "none" : lineage + " " + revision + " " + term);
@@ -33,13 +61,24 @@ final class SeenHistory {
             term = 0;
         }
         lineage = response.get(LINEAGE);
+        contradicted |= otherPast;
+        summary = "";
         return otherPast;
     }
 
     void onResponse(ResponseHeader header) {
+        if (header.getRevision() == 0) {
+            return;
+        }
+        long termBefore = term;
         if (header.getRevision() > revision) {
             revision = header.getRevision();
             term = header.getRaftTerm();
+        }
+        if (summary.isEmpty() || term != termBefore) {
+            contradicted |= clusterId != 0 && clusterId != header.getClusterId();
+            clusterId = header.getClusterId();
+            summary = clusterId + " " + term + " " + Objects.requireNonNullElse(lineage, "");
         }
     }
 }

@@ -142,6 +142,11 @@ final class WatchSession implements Watcher {
     }
 
     @Override
+    public String lineage() {
+        return stream.seen().summary();
+    }
+
+    @Override
     public void requestProgress() {
         stream.requestProgress();
     }
