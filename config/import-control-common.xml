@@ -35,6 +35,11 @@
     <allow pkg="com.google.protobuf"/>
   </subpackage>
 
+  <subpackage name="rocksdb">
+    <allow pkg="io.leme.common.file"/>
+    <allow pkg="org.rocksdb"/>
+  </subpackage>
+
   <subpackage name="cli">
     <allow pkg="io.leme.common.syntax"/>
   </subpackage>

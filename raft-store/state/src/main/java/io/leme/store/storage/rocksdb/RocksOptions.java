@@ -1,6 +1,9 @@
 package io.leme.store.storage.rocksdb;
 
+import io.leme.common.rocksdb.RocksLibrary;
+import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
+import java.io.IOException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -104,7 +107,7 @@ final class RocksOptions implements AutoCloseable {
     /// @param compactsAtOpen false to leave it to the [CompactionGuard] to start compactions
     RocksOptions(RocksSettings settings, boolean compactsAtOpen) {
         this.compactsAtOpen = compactsAtOpen;
-        RocksLibrary.load();
+        loadLibrary();
         writeRate = new RateLimiter(INITIAL_BYTES_PER_SECOND, RATE_PERIOD_MICROS);
         cache = new LRUCache(settings.cacheBytes(), DEFAULT_SHARDS, false, INDEX_CACHE_FRACTION);
         memtables = new WriteBufferManager(settings.memtableBytes(), cache);
@@ -262,5 +265,14 @@ final class RocksOptions implements AutoCloseable {
         memtables.close();
         cache.close();
         writeRate.close();
+    }
+
+    /// @throws StorageException when the library cannot be unpacked or loaded
+    static void loadLibrary() {
+        try {
+            RocksLibrary.load();
+        } catch (IOException failure) {
+            throw new StorageException(String.valueOf(failure.getMessage()), failure);
+        }
     }
 }

@@ -39,7 +39,7 @@ record TableFile(Path path, long bytes) {
 
     /// Reads all blocks of a file, and uses neither a database nor its block cache.
     static void verifyBlocks(Path file) {
-        RocksLibrary.load();
+        RocksOptions.loadLibrary();
         var uncached = new BlockBasedTableConfig().setNoBlockCache(true);
         try (var options = new Options().setTableFormatConfig(uncached);
                 var reader = new SstFileReader(options)) {

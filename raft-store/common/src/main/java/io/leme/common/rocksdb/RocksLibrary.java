@@ -1,7 +1,6 @@
-package io.leme.store.storage.rocksdb;
+package io.leme.common.rocksdb;
 
 import io.leme.common.file.DurableFiles;
-import io.leme.store.storage.StorageException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,7 +14,7 @@ import org.slf4j.LoggerFactory;
 /// Loads RocksDB's native library. By itself, RocksDB would unpack it into the folder for temporary
 /// files, which may be mounted with `noexec`, and a killed process would leave it there. In
 /// `ROCKSDB_SHAREDLIB_DIR` it would use a fixed name, and crash processes that start together.
-final class RocksLibrary {
+public final class RocksLibrary {
     /// The system property with the folder into which the library is unpacked.
     private static final String WORK_DIRECTORY = "leme.native.workdir";
 
@@ -23,9 +22,9 @@ final class RocksLibrary {
 
     private RocksLibrary() {}
 
-    /// @throws StorageException when the library cannot be unpacked or loaded
+    /// @throws IOException when the library cannot be unpacked or loaded
     @SuppressWarnings("restricted")
-    static synchronized void load() {
+    public static synchronized void load() throws IOException {
         if (RocksDB.rocksdbVersion() != null) {
             return;
         }
@@ -38,7 +37,7 @@ final class RocksLibrary {
         RocksDB.loadLibrary();
     }
 
-    private static void loadFromJar() {
+    private static void loadFromJar() throws IOException {
         String parent = System.getenv().getOrDefault("ROCKSDB_SHAREDLIB_DIR", "");
         if (parent.isEmpty()) {
             parent = System.getProperty(WORK_DIRECTORY, System.getProperty("java.io.tmpdir"));
@@ -51,7 +50,7 @@ final class RocksLibrary {
                 delete(directory);
             }
         } catch (IOException | UnsatisfiedLinkError failure) {
-            throw new StorageException(
+            throw new IOException(
                     """
                     cannot load RocksDB from %s; if that folder is full, read-only or mounted with \
                     noexec, name another with LEME_JAVA_OPTS=-D%s=DIR\
