@@ -145,6 +145,7 @@
     <subpackage name="node">
       <allow class="io.leme.gateway.admission.pod.PodReferences"/>
       <allow pkg="io.leme.gateway.registry"/>
+      <allow pkg="io.leme.gateway.storage" exact-match="true"/>
     </subpackage>
 
     <subpackage name="webhook">
@@ -298,6 +299,11 @@
     <disallow pkg="io.leme.gateway.storage.etcd"/>
     <allow pkg="io.leme.gateway.storage"/>
     <allow pkg="io.leme.gateway.telemetry"/>
+
+    <!-- The only place that names RocksDB. -->
+    <subpackage name="rocksdb">
+      <allow pkg="org.rocksdb"/>
+    </subpackage>
   </subpackage>
 
   <subpackage name="storage">

@@ -109,7 +109,7 @@ size_server() {
   # Classes, compiled code, compilers, threads, and the pages of programs that are in use.
   local jvm_itself=160
   heap=$((memory * 7 / 16 < 1280 ? memory * 7 / 16 : 1280))
-  # Under load a member needs as much beside its heap as in it. A gateway keeps its objects in the heap.
+  # Under load a member needs as much beside its heap as in it. A gateway caches objects in the heap.
   if [[ $1 == *StoreMain ]]; then
     half=$(((memory - jvm_itself) / 2))
     ((half >= heap)) || heap=$((half > memory / 3 ? half : memory / 3))
@@ -127,6 +127,12 @@ size_server() {
   local gateway=0
   [[ $1 != *GatewayMain && $1 != *LemeMain ]] || gateway=1
   ((!gateway || heap < 768)) || young=$((young * 3 / 2))
+  # Only G1 collects the old generation without a long pause. Servers for tests don't optimize, and
+  # would pay too much for its write barriers.
+  if ((gateway && heap >= 768)) && [[ ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
+    words+=("@$parts/large-gateway.options")
+    gateway=0 young=$((heap / 8 > young ? heap / 8 : young))
+  fi
   # One thread would pause a member for seconds to collect a large heap.
   find_processors ''
   if [[ $1 == *StoreMain ]] && ((heap >= 2048 && processors >= 8)); then

@@ -322,10 +322,12 @@ public final class BenchCommands {
             Runs Kubernetes clients on two gateways and three members under random faults.
             Checks linearizability, lists, watches, the delay of role and policy changes,
             cluster IPs, node ports, quotas and liveness. etcd clients check the keys,
-            watches, leases and locks of two namespaces meanwhile.
+            watches, leases and locks of two namespaces meanwhile. The second gateway reads
+            all kinds through its index.
             $ leme bench verify gateway --faults kill,long-cut
             * --faults LIST  Any of kill, pause, cut, long-cut, partial-cut, delay,
-                connection-reset (default: all).
+                connection-reset, damaged-index, deleted-index, full-index, foreign-index
+                (default: all).
             * --member-faults = true  Also kill, pause and isolate members of the store.
             ! --no-member-faults  The opposite.
             --rate N = 200  Maximum requests per second for objects, and also for keys.

@@ -1,7 +1,9 @@
 package io.leme.gateway.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.NamespacedName;
@@ -63,6 +65,26 @@ public interface Resource {
 
     default ResourceList list(String namespace, ListOptions options) {
         throw unsupported("list");
+    }
+
+    /// The objects in the version in which they are stored, for the gateway's own controllers.
+    default ObjectStore stored() {
+        throw unsupported("list");
+    }
+
+    /// Like [#list], but a list without a limit has only its first objects in memory, and reads the
+    /// others when they are needed: see [ResourceList#all].
+    default ResourceList listLazily(String namespace, ListOptions options) {
+        return listLazily(namespace, options, OnUnreadable.FAIL);
+    }
+
+    default ResourceList listLazily(
+            String namespace, ListOptions options, OnUnreadable onUnreadable) {
+        return switch (onUnreadable) {
+            case FAIL -> list(namespace, options);
+            case SKIP -> listReadable(namespace, options);
+            case REPORT -> listWithPlaceholders(namespace, options);
+        };
     }
 
     /// Lists without the objects whose values can't be read. It is for the work of the gateway that

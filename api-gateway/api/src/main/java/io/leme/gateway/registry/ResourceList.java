@@ -13,15 +13,35 @@ import java.util.OptionalLong;
 /// @param continueToken empty on the last page
 /// @param remainingItemCount number of items on later pages, when it is known
 /// @param items in the order of keys
+/// @param all the items, and after them those that a lazy list reads page by page
 public record ResourceList(
         GroupVersion groupVersion,
         String listKind,
         long resourceVersion,
         String continueToken,
         OptionalLong remainingItemCount,
-        List<ApiObject> items) {
+        List<ApiObject> items,
+        Iterable<ApiObject> all) {
     public ResourceList {
         items = List.copyOf(items);
+    }
+
+    /// A list that has all its objects in memory.
+    public ResourceList(
+            GroupVersion groupVersion,
+            String listKind,
+            long resourceVersion,
+            String continueToken,
+            OptionalLong remainingItemCount,
+            List<ApiObject> items) {
+        this(
+                groupVersion,
+                listKind,
+                resourceVersion,
+                continueToken,
+                remainingItemCount,
+                items,
+                List.copyOf(items));
     }
 
     /// A list without further pages.

@@ -4,10 +4,12 @@ import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Keeps a watch of one resource open for as long as the gateway runs, on a thread of its own.
 /// Whenever the watch ends or fails, a new one is opened after a pause. Objects come in the version
@@ -80,7 +82,9 @@ public final class ResourceReflector implements AutoCloseable {
             handler.handle(open);
             return true;
         } catch (ApiException failure) {
-            LOG.info("Can't watch {}, will retry: {}", name(), failure.status().message());
+            // That is the answer for as long as an index is being built.
+            LOG.atLevel(failure.is(StatusReason.TOO_MANY_REQUESTS) ? Level.DEBUG : Level.INFO)
+                    .log("Can't watch {}, will retry: {}", name(), failure.status().message());
         } catch (RuntimeException broken) {
             if (!closed) {
                 LOG.warn("Watching {} failed, will retry.", name(), broken);

@@ -1,6 +1,7 @@
 package io.leme.gateway.config;
 
 import io.leme.machinery.meta.GroupResource;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,8 @@ import java.util.Optional;
 /// @param eventTtl how long an event lasts after its last change; zero for no limit
 /// @param leaseReuse how long further events get the lease of an earlier one
 /// @param compactionInterval zero if the gateway does not compact
+/// @param cachesObjects false if only configuration is kept on the heap
+/// @param indexFolder for the indexes of large kinds; empty to keep them in memory
 /// @param history what compaction leaves in the main store
 public record StorageSettings(
         EncryptionSettings encryption,
@@ -22,6 +25,8 @@ public record StorageSettings(
         Duration eventTtl,
         Duration leaseReuse,
         Duration compactionInterval,
+        boolean cachesObjects,
+        Optional<Path> indexFolder,
         HistoryRetention history) {
     public StorageSettings {
         overrides = Map.copyOf(overrides);
@@ -29,7 +34,15 @@ public record StorageSettings(
 
     public StorageSettings with(EncryptionSettings other) {
         return new StorageSettings(
-                other, protobuf, overrides, eventTtl, leaseReuse, compactionInterval, history);
+                other,
+                protobuf,
+                overrides,
+                eventTtl,
+                leaseReuse,
+                compactionInterval,
+                cachesObjects,
+                indexFolder,
+                history);
     }
 
     /// The endpoints of the store of a resource; empty for the main store.

@@ -11,11 +11,14 @@ import java.util.stream.Stream;
 ///
 /// @param version the response of `/version`
 /// @param objects of each resource; -1 while they are not known
+/// @param indexed the part of the objects that its index has, for each large resource
 /// @param apiServices of aggregated API servers
 public record StateMetrics(
         JsonNode version,
         Supplier<Map<GroupResource, Long>> objects,
+        Supplier<Map<GroupResource, Double>> indexed,
         Supplier<List<ApiService>> apiServices) {
+
     /// @param outages how often it has become unavailable, by the reason
     public record ApiService(String name, boolean available, Map<String, Long> outages) {}
 
@@ -41,6 +44,11 @@ public record StateMetrics(
                         objects.get()
                                 .forEach((type, count) ->
                                         series.call(count.doubleValue(), type.toString())),
+                "resource");
+        families.observeValues(
+                "leme_index_progress_ratio",
+                "The part of a large resource that its index has; 1 when it is complete.",
+                series -> indexed.get().forEach((type, part) -> series.call(part, type.toString())),
                 "resource");
         families.observeValues(
                 "aggregator_unavailable_apiservice",

@@ -107,6 +107,7 @@ class RequestMetricsTest {
                 new StateMetrics(
                         JsonNodeFactory.instance.objectNode().put("gitVersion", "v1.2.3"),
                         () -> Map.of(DEPLOYMENTS, objects.get()),
+                        Map::of,
                         () -> List.of(service)));
         assertThat(samples().sum("apiserver_storage_objects", "resource=deployments.apps"))
                 .isEqualTo(-1);

@@ -172,11 +172,12 @@ public final class GatewayCommands {
             --event-ttl DURATION = 1h  Lifetime of an event after its last change; 0s is no limit.
             --lease-reuse-duration-seconds SECONDS = 60  Time in which new events share one lease.
             --etcd-compaction-interval DURATION = 5m  Time between compactions; 0s disables them.
+            --watch-cache = true  Keep small kinds in memory; false treats all kinds as large.
             * --history-retention DURATION,SIZE = 0
                 Object history to keep, such as 7d, 1GiB or both; 0 is none.
             # Serving
-            * --data-dir DIR  Directory for generated keys and the kubeconfig (default: --cert-dir,
-                or ./leme-gateway-data).
+            * --data-dir DIR  Directory for generated keys, the kubeconfig and the index (default:
+                --cert-dir, or ./leme-gateway-data).
             * --bind-address --listen IP  Address to listen on (default: 127.0.0.1, or all if
                 --advertise-address is not a loopback address).
             --advertise-address IP

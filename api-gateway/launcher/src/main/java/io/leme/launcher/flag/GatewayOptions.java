@@ -40,6 +40,10 @@ final class GatewayOptions {
         int port = FlagChecks.port(line, "--secure-port");
         Optional<IdentityFiles> identity = identity(line);
         var beside = identity.filter(_ -> up).map(files -> new SniCertificate(files, List.of()));
+        Path data = upData.map(UpDataDirectory::root).orElseGet(() -> dataDirectory(line));
+        Optional<Path> index =
+                Optional.of(data.resolve(UpDataDirectory.INDEX))
+                        .filter(_ -> !up || !UpDataDirectory.isUnused(line));
         return new GatewaySettings(
                 host,
                 port,
@@ -51,11 +55,11 @@ final class GatewayOptions {
                 FlagChecks.file(line, "--token-auth-file"),
                 up ? Optional.empty() : TokenOptions.keys(line),
                 FrontProxyOptions.settings(line),
-                upData.map(UpDataDirectory::root).orElseGet(() -> dataDirectory(line)),
+                data,
                 ApiOptions.controllers(line),
                 api,
                 kubelets(line, up),
-                StoreOptions.storage(line, history),
+                StoreOptions.storage(line, history, index),
                 RequestOptions.settings(line, beside.stream().toList()),
                 AuditOptions.settings(line),
                 line.number("--v") >= DEBUG_VERBOSITY,

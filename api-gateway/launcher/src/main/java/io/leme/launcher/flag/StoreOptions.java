@@ -42,7 +42,8 @@ final class StoreOptions {
                 prefix(line));
     }
 
-    static StorageSettings storage(CommandLine line, HistoryRetention history) {
+    static StorageSettings storage(
+            CommandLine line, HistoryRetention history, Optional<Path> indexFolder) {
         String mediaType = FlagChecks.oneOf(line, "--storage-media-type", List.of(JSON, PROTOBUF));
         var settings =
                 new StorageSettings(
@@ -52,6 +53,8 @@ final class StoreOptions {
                         line.period("--event-ttl"),
                         Duration.ofSeconds(line.count("--lease-reuse-duration-seconds")),
                         line.period("--etcd-compaction-interval"),
+                        line.isOn("--watch-cache"),
+                        indexFolder,
                         history);
         if (settings.history().isOn() && settings.compactionInterval().isZero()) {
             line.warn(

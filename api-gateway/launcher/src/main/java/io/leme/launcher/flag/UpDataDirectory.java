@@ -13,6 +13,9 @@ import java.util.Optional;
 ///
 /// @param root absolute
 public record UpDataDirectory(Path root) {
+    /// The name of the folder with the indexes of large kinds, which may be deleted at any time.
+    static final String INDEX = "index";
+
     /// The directory of the command line, or the default one.
     public static UpDataDirectory of(CommandLine line) {
         Path chosen = line.path("--data-dir").orElse(Path.of("leme-data"));
@@ -30,13 +33,13 @@ public record UpDataDirectory(Path root) {
         return root.resolve("lock");
     }
 
-    /// An entry that is none of these, of the lock and of those that a file system or a user hides
-    /// there.
+    /// An entry that is none of these, of the lock, of the index and of those that a file system or
+    /// a user hides there.
     public Optional<Path> entryBesides(List<Path> allowed) throws IOException {
         return DurableFiles.children(root).stream()
                 .filter(each -> !allowed.contains(each) && !each.equals(lock()))
                 .map(Path::getFileName)
-                .filter(name -> !name.toString().matches("(?s)lost\\+found|\\..*"))
+                .filter(name -> !name.toString().matches("(?s)lost\\+found|\\..*|" + INDEX))
                 .findFirst();
     }
 

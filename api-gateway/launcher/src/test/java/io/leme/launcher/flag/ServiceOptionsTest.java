@@ -6,6 +6,7 @@ import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.ServiceSettings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +89,7 @@ class ServiceOptionsTest {
                         List.of(
                                 "--etcd-servers=http://a:1",
                                 "--etcd-servers-overrides=" + overrides));
-        var _ = StoreOptions.storage(line, HistoryRetention.OFF);
+        var _ = StoreOptions.storage(line, HistoryRetention.OFF, Optional.empty());
         problems.addAll(line.problems());
     }
 

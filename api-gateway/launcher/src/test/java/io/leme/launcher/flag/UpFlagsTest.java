@@ -83,7 +83,11 @@ class UpFlagsTest {
                 .isEqualTo(
                         ServingSettings.standardWith(
                                 new BrowserSettings(List.of(), List.of(), true)));
+        assertThat(gateway.storage().indexFolder())
+                .hasValue(gateway.dataDirectory().resolve("index"));
         assertThat(gateway.storage())
+                .usingRecursiveComparison()
+                .ignoringFields("indexFolder")
                 .isEqualTo(DefaultSettings.storage(gateway.storage().history()));
         assertThat(gateway.api()).isEqualTo(DefaultSettings.API_OF_UP);
     }

@@ -50,6 +50,8 @@ public final class DefaultSettings {
                 Duration.ofHours(1),
                 Duration.ofMinutes(1),
                 Duration.ofMinutes(5),
+                true,
+                Optional.empty(),
                 history);
     }
 }

@@ -25,7 +25,7 @@ class LauncherMemoryTest {
     @CsvSource({
         "Leme, 384, MaxHeapSize=168m MaxNewSize=56m InitialHeapSize=80m nativeMegabytes=56",
         "Leme, 512, MaxHeapSize=224m MaxNewSize=64m InitialHeapSize=80m nativeMegabytes=128",
-        "Leme, 2926, MaxHeapSize=1280m MaxNewSize=96m InitialHeapSize=80m nativeMegabytes=1486",
+        "Leme, 2926, MaxHeapSize=1280m MaxNewSize=160m InitialHeapSize=80m nativeMegabytes=1486",
         "Store, 192, MaxHeapSize=64m MaxNewSize=21m InitialHeapSize=64m nativeMegabytes=0",
         "Store, 512, MaxHeapSize=176m MaxNewSize=58m InitialHeapSize=80m nativeMegabytes=176",
         "Store, 1024, MaxHeapSize=432m MaxNewSize=144m InitialHeapSize=80m nativeMegabytes=432",
@@ -82,9 +82,24 @@ class LauncherMemoryTest {
         assertThat(bash(script).contains("CICompilerCount")).isEqualTo(more);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "4096, '', 160, true",
+        "32768, LEME_JAVA_OPTS=-Xmx16g, 2048, true",
+        "1024, '', 64, false"
+    })
+    void aGatewayWithEnoughMemoryHasAConcurrentCollector(
+            int memory, String variables, int young, boolean concurrent) throws Exception {
+        String words = words("Gateway", memory, variables);
+
+        assertThat(words).contains("MaxNewSize=" + young + "m");
+        assertThat(words.contains("large-gateway.options")).isEqualTo(concurrent);
+    }
+
     @Test
     void aGatewayFixesItsSurvivorSpacesUnlessTheUserSizesItsHeap() throws Exception {
-        assertThat(words("Leme", 4096, "")).contains("-XX:NewSize=48m", "InitialSurvivorRatio");
+        assertThat(words("Leme", 4096, "LEME_JAVA_OPTS=-XX:TieredStopAtLevel=1"))
+                .contains("-XX:NewSize=48m", "InitialSurvivorRatio");
         assertThat(words("Gateway", 4096, "LEME_JAVA_OPTS=-Xmx256m")).contains("-XX:NewSize=32m");
         assertThat(words("Leme", 4096, "LEME_JAVA_OPTS=-Xms1g"))
                 .doesNotContain("InitialSurvivorRatio");

@@ -42,9 +42,6 @@ public final class ApiObject {
     private volatile @Nullable ObjectText text;
     private volatile @Nullable Completed completed;
 
-    /// The stub in a cache that this object stands for while one list is read.
-    private @Nullable ApiObject stub;
-
     /// Set before the object is shared, and not passed on to the objects that are made from it.
     private @Nullable ReadError readError;
 
@@ -120,6 +117,13 @@ public final class ApiObject {
         return placeholder;
     }
 
+    /// This object, or if it is a placeholder, one with the content of an earlier state.
+    public ApiObject withLastReadable(@Nullable ApiObject last) {
+        return readError == null || last == null
+                ? this
+                : last.at(resourceVersion).unreadable(readError);
+    }
+
     /// Null unless this is a placeholder.
     public @Nullable ReadError readError() {
         return readError;
@@ -149,7 +153,7 @@ public final class ApiObject {
         object.name = name();
         object.text = textOf(other);
         IndirectText compact = known == null ? null : known.indirect();
-        if (other != null && compact != null && compact.isInMemory()) {
+        if (other != null && compact != null) {
             object.keepTextAs(
                     new StoredJson.OtherVersion(
                             compact, resourceVersion, otherVersion, other.length));
@@ -166,25 +170,6 @@ public final class ApiObject {
     /// @param compact the same text, in memory
     public void keepTextAs(IndirectText compact) {
         text().keepAs(compact);
-    }
-
-    /// The same object with a text that is elsewhere. It remembers the [#field]s read so far.
-    public ApiObject withText(IndirectText elsewhere) {
-        ApiObject object = new ApiObject(resourceVersion);
-        object.name = name();
-        object.text = new ObjectText(elsewhere);
-        object.fields = fields;
-        object.completed = completed;
-        object.stub = hasText() ? null : this;
-        object.hidesFields = hidesFields;
-        object.protobufBytes = protobufBytes;
-        return object;
-    }
-
-    /// Whether the content can be read without waiting for a store.
-    public boolean hasText() {
-        ObjectText known = text;
-        return known == null || known.isInMemory();
     }
 
     /// Whether [#completed] has found nothing to change. Needs no text.
@@ -208,9 +193,6 @@ public final class ApiObject {
             result = by.complete(filled) ? withText(JsonText.compact(filled)) : this;
         }
         completed = new Completed(by, result.equals(this) ? null : new WeakReference<>(result));
-        if (stub != null) {
-            stub.completed = completed;
-        }
         return result;
     }
 
@@ -383,8 +365,8 @@ public final class ApiObject {
         return value;
     }
 
-    /// The value of a [#field] if that needs no text; else null.
-    public @Nullable String knownField(String field) {
+    /// The value of a [#field] if it is known already; else null.
+    private @Nullable String knownField(String field) {
         String[] known = fields;
         for (int i = 0; i < known.length; i += 2) {
             if (known[i].equals(field)) {
@@ -409,7 +391,7 @@ public final class ApiObject {
         return text().heldBytes();
     }
 
-    /// Compact JSON text, UTF-8; shared, not to be changed. Blocks unless [#hasText].
+    /// Compact JSON text, UTF-8; shared, not to be changed.
     public byte[] json() {
         return text().bytes();
     }

@@ -67,11 +67,6 @@ final class StoredJson {
         public int heldBytes() {
             return original.heldBytes();
         }
-
-        @Override
-        public boolean isInMemory() {
-            return original.isInMemory();
-        }
     }
 
     /// Replaces the `apiVersion`; null when the text has none.

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
-import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.workqueue.IndependentSteps;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
@@ -30,6 +32,10 @@ public final class EventTtlController {
     private static final RequestContext CONTEXT = RequestContext.GATEWAY.by("event-ttl-controller");
 
     private static final Duration PERIOD = Duration.ofMinutes(1);
+
+    /// A sweep of more events is followed by a longer pause.
+    private static final long READ_PER_PERIOD = 50_000;
+
     private static final List<String> TIMES =
             List.of(
                     "/metadata/creationTimestamp",
@@ -40,6 +46,9 @@ public final class EventTtlController {
     private final Resource events;
     private final InstantSource clock;
     private final Duration ttl;
+
+    /// The events of the last sweep that no period has made up for.
+    private long read;
 
     EventTtlController(ResourceCatalog catalog, InstantSource clock, Duration ttl) {
         this.ttl = ttl;
@@ -69,11 +78,19 @@ public final class EventTtlController {
 
     /// Deletes the events that have expired.
     void sweep() {
+        if (read > READ_PER_PERIOD) {
+            read -= READ_PER_PERIOD;
+            return;
+        }
+        read = 0;
         Instant now = clock.instant();
         Instant limit = now.minus(ttl);
         var steps = new IndependentSteps();
         var slice = new TimeSlice();
-        for (ApiObject event : events.listReadable("", ListOptions.ALL).items()) {
+        SelectionPredicate readable = SelectionPredicate.EVERYTHING.with(OnUnreadable.SKIP);
+        for (ApiObject event :
+                events.stored().listInPages(readable, new ReadVersion.MostRecent())) {
+            read++;
             slice.check();
             if (lastObserved(event, now).filter(time -> time.isBefore(limit)).isPresent()) {
                 steps.run(() -> delete(event));

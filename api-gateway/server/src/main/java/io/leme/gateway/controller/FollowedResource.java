@@ -4,6 +4,7 @@ import io.leme.gateway.registry.DeleteOutcome;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.ObjectPatch;
@@ -38,6 +39,11 @@ public final class FollowedResource implements Resource {
     @Override
     public ApiObject get(NamespacedName name, String resourceVersion) {
         return latest.get(name, resourceVersion);
+    }
+
+    @Override
+    public ObjectStore stored() {
+        return latest.stored();
     }
 
     @Override

@@ -28,13 +28,11 @@ final class NamespaceConditionUpdater {
     private final Set<String> failures = new ConcurrentSkipListSet<>();
     private final List<GroupVersion> undiscovered = new ArrayList<>();
 
-    /// Adds the remaining objects of a kind.
-    void add(GroupResource resource, List<ApiObject> objects) {
-        if (objects.isEmpty()) {
-            return;
-        }
-        resources.put(resource.resource() + "." + resource.group(), objects.size());
+    /// Adds the objects that are left of a kind.
+    void add(GroupResource resource, Iterable<ApiObject> objects) {
+        int count = 0;
         for (ApiObject object : objects) {
+            resources.put(resource.resource() + "." + resource.group(), ++count);
             object.meta().finalizers().forEach(each -> finalizers.merge(each, 1, Integer::sum));
         }
     }

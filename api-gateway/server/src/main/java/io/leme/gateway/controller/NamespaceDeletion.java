@@ -5,6 +5,7 @@ import static io.leme.gateway.controller.NamespaceReconciler.CONTROLLER;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.UnservedKinds;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
@@ -18,11 +19,15 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.IndependentSteps;
 import io.leme.machinery.workqueue.ParallelRequests;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import java.util.stream.StreamSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +43,7 @@ record NamespaceDeletion(
         NamespaceControllerSettings settings) {
     private static final Logger LOG = LoggerFactory.getLogger(NamespaceDeletion.class);
     private static final GroupVersionResource PODS = new GroupVersionResource("", "v1", "pods");
+    private static final int BATCH_OBJECTS = 500;
 
     /// Deletes first the pods, and the rest once they are gone, so that no pod runs without its
     /// network policies.
@@ -95,11 +101,10 @@ record NamespaceDeletion(
     private boolean deleteInTurn(Resource resource, NamespaceConditionUpdater remains) {
         GroupResource kind = resource.definition().resource().groupResource();
         try {
-            List<ApiObject> objects = resource.list(name(), ListOptions.ALL).items();
-            if (!objects.isEmpty()) {
-                requireSameNamespace();
-                objects.forEach(each -> delete(resource, each));
-                remains.add(kind, resource.list(name(), ListOptions.ALL).items());
+            if (forEachBatch(
+                    resource.listLazily(name(), ListOptions.ALL).all(),
+                    batch -> batch.forEach(each -> delete(resource, each)))) {
+                remains.add(kind, resource.listLazily(name(), ListOptions.ALL).all());
             }
             return true;
         } catch (ApiException failure) {
@@ -111,10 +116,31 @@ record NamespaceDeletion(
         }
     }
 
-    private void deleteInParallel(Resource resource) {
-        List<ApiObject> objects = resource.listReadable(name(), ListOptions.ALL).items();
+    /// @return whether there was any object
+    private boolean forEachBatch(Iterable<ApiObject> objects, Consumer<List<ApiObject>> deletion) {
+        Iterator<List<ApiObject>> batches =
+                StreamSupport.stream(objects.spliterator(), false)
+                        .gather(Gatherers.windowFixed(BATCH_OBJECTS))
+                        .iterator();
+        if (!batches.hasNext()) {
+            return false;
+        }
+        // All pages are of one revision.
         requireSameNamespace();
-        ParallelRequests.send(objects, each -> delete(resource, each));
+        batches.forEachRemaining(deletion);
+        return true;
+    }
+
+    private void deleteInParallel(Resource resource) {
+        var steps = new IndependentSteps();
+        boolean _ =
+                forEachBatch(
+                        resource.listLazily(name(), ListOptions.ALL, OnUnreadable.SKIP).all(),
+                        batch ->
+                                steps.run(() ->
+                                        ParallelRequests.send(
+                                                batch, each -> delete(resource, each))));
+        steps.finish();
     }
 
     private void delete(Resource resource, ApiObject object) {

@@ -94,6 +94,7 @@ public final class ResourceQuotaController implements AutoCloseable {
         quotas =
                 follower(
                         catalogs.get().find(ResourceQuotaAdmission.QUOTAS).orElseThrow(),
+                        ListOptions.ALL,
                         "quota-follower",
                         this::handleQuotas);
         quotas.start();
@@ -144,7 +145,11 @@ public final class ResourceQuotaController implements AutoCloseable {
             } else if (!closed && served.isPresent()) {
                 var resource = new FollowedResource(served.get());
                 ResourceReflector follower =
-                        follower(resource, "quota-" + name, open -> handleObjects(name, open));
+                        follower(
+                                resource,
+                                ListOptions.CHANGES,
+                                "quota-" + name,
+                                open -> handleObjects(name, open));
                 followers.put(name, new FollowedKind(resource, follower));
                 follower.start();
             }
@@ -152,7 +157,7 @@ public final class ResourceQuotaController implements AutoCloseable {
         followed = latest;
     }
 
-    private static boolean isCounted(ResourceDefinition definition) {
+    static boolean isCounted(ResourceDefinition definition) {
         return definition.namespaced()
                 && definition.verbs().contains("watch")
                 && !definition.resource().equals(ResourceQuotaAdmission.QUOTAS)
@@ -160,10 +165,13 @@ public final class ResourceQuotaController implements AutoCloseable {
     }
 
     private static ResourceReflector follower(
-            Resource resource, String thread, ResourceReflector.WatchHandler handler) {
+            Resource resource,
+            ListOptions options,
+            String thread,
+            ResourceReflector.WatchHandler handler) {
         return new ResourceReflector(
                 resource,
-                ListOptions.ALL,
+                options,
                 new ResourceReflector.Pauses(RETRY_DELAY, RETRY_DELAY),
                 thread,
                 handler);
@@ -190,6 +198,10 @@ public final class ResourceQuotaController implements AutoCloseable {
             String namespace = quota.name().namespace();
             namespacesWithQuotas.add(namespace);
             queue.addAfter(namespace, isCalculated(quota.tree()) ? RESYNC_PERIOD : Duration.ZERO);
+            if (type == WatchSignal.ChangeType.ADDED) {
+                // Its objects may have changed while no watch was open.
+                schedule(namespace);
+            }
         }
     }
 
@@ -204,6 +216,8 @@ public final class ResourceQuotaController implements AutoCloseable {
     private void handleObjects(GroupResource resource, ObjectWatch open)
             throws InterruptedException {
         boolean pods = resource.equals(PODS);
+        // The watch has no initial state, and the one before it may have missed changes.
+        namespacesWithQuotas.forEach(this::schedule);
         while (open.next() instanceof WatchSignal.Changed(var type, var object, _)) {
             String namespace = object.name().namespace();
             if (!(pods && type == WatchSignal.ChangeType.MODIFIED && hasSteadyUsage(object))) {

@@ -2,6 +2,7 @@ package io.leme.gateway.controller;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.plugin.ObjectBytes;
 import io.leme.gateway.admission.plugin.QuotaUsageCounter;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
 import io.leme.gateway.registry.CatalogLookup;
@@ -10,6 +11,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.generic.UnservedKinds;
+import io.leme.gateway.storage.ReadVersion;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.GroupResource;
@@ -19,8 +21,10 @@ import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
@@ -181,6 +185,9 @@ final class ResourceQuotaReconciler {
     /// @return whether every resource could be listed
     private boolean addAll(String namespace, ListOptions options, QuotaUsageCounter count) {
         others.accept(namespace, count);
+        count.set(
+                ObjectBytes.NAME::equals,
+                () -> Map.of(ObjectBytes.NAME, bytesIn(namespace, options)));
         var slice = new TimeSlice();
         boolean complete = true;
         for (Resource resource : catalogs.get().all()) {
@@ -194,6 +201,21 @@ final class ResourceQuotaReconciler {
         return complete;
     }
 
+    private long bytesIn(String namespace, ListOptions options) {
+        ReadVersion version =
+                options.equals(ListOptions.ALL)
+                        ? new ReadVersion.MostRecent()
+                        : new ReadVersion.Any();
+        Set<GroupResource> counted = new HashSet<>();
+        return catalogs.get().all().stream()
+                .filter(each ->
+                        each.form().isPresent()
+                                && ResourceQuotaController.isCounted(each.definition()))
+                .filter(each -> counted.add(each.definition().resource().groupResource()))
+                .mapToLong(each -> each.stored().bytesIn(namespace, version))
+                .sum();
+    }
+
     /// A kind that can't be listed, such as one whose conversion webhook is down, does not hold up
     /// the others.
     private static boolean add(
@@ -204,7 +226,7 @@ final class ResourceQuotaReconciler {
             TimeSlice slice) {
         GroupResource name = resource.definition().resource().groupResource();
         try {
-            for (ApiObject each : resource.list(namespace, options).items()) {
+            for (ApiObject each : resource.listLazily(namespace, options).all()) {
                 count.add(name, each.view());
                 slice.check();
             }

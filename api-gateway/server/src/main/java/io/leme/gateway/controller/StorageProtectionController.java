@@ -6,12 +6,13 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.PodView;
@@ -159,8 +160,9 @@ public final class StorageProtectionController implements AutoCloseable {
             return catalog
                     .find(type)
                     .orElseThrow()
-                    .list(namespace, ListOptions.ALL)
-                    .items()
+                    .stored()
+                    .listInPages(
+                            SelectionPredicate.namespace(namespace), new ReadVersion.MostRecent())
                     .stream()
                     .map(each -> {
                         slice.check();

@@ -12,7 +12,6 @@ import io.leme.gateway.authz.rbac.ClusterRoleAggregator;
 import io.leme.gateway.authz.rbac.NodeBinding;
 import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.config.AnonymousAccess;
-import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -51,7 +50,6 @@ final class AuthorizationWiring {
         this.nodes = new NodeAuthorizer(features);
         boolean opensHealth = anonymous == AnonymousAccess.HEALTH_AND_VERSION;
         closer.add(roles);
-        closer.add(nodes);
         var health = new OpenHealth(() -> opensHealth || !hasStandardRoles());
         var watching =
                 new AuthorizerChain.Watching(Authorizer.anyOf(List.of(health, roles)), nodes);
@@ -86,21 +84,12 @@ final class AuthorizationWiring {
         return chain.authorizer();
     }
 
-    /// Starts to watch roles and bindings. The node graph is read when a decision needs it.
+    /// Starts to watch roles and bindings.
     ///
     /// @return the informers that count for readiness; until they are synced, less is allowed
     List<ResourceInformer> follow(ResourceCatalog catalog) {
-        nodes.followOnDemand(catalog);
+        nodes.follow(catalog);
         return roles.follow(catalog);
-    }
-
-    /// Starts to read the node graph if real kubelets are to be expected. Called after the other
-    /// work of the start has begun, because it waits for the cache of nodes.
-    ///
-    /// @return more informers that count for readiness
-    List<ResourceInformer> followNodes(ResourceCatalog catalog) {
-        boolean limitsNodes = chain.modes().contains(AuthorizationMode.NODE);
-        return limitsNodes && !simulates ? nodes.followIfNodesExist(catalog) : List.of();
     }
 
     /// Starts to make the roles that Kubernetes has, and to gather the rules of aggregated ones.

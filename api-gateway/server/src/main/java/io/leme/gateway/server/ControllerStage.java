@@ -31,7 +31,6 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.registry.RuleListener;
 import io.leme.gateway.registry.generic.ResourceDependencies;
-import io.leme.gateway.storage.ObjectPage;
 import io.leme.machinery.meta.BuiltInController;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.pki.IdentityFiles;
@@ -39,11 +38,9 @@ import io.leme.machinery.workqueue.PeriodicTask;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -142,7 +139,6 @@ record ControllerStage(
             if (activity.callsServers()) {
                 deciding.add(followApiServices(remote));
             }
-            deciding.addAll(access.authorization().followNodes(builtIn()));
             // The custom kinds, which may be those of parameters, are served by now. Namespaces,
             // quotas and all else that plugins look up are refused until their caches are filled.
             AdmissionGate gate = access.admission().gate();
@@ -338,20 +334,15 @@ record ControllerStage(
         public boolean confirm() throws InterruptedException {
             Set<GroupResource> types = new HashSet<>(LOOKED_UP);
             informers.forEach(each -> types.add(each.groupResource()));
-            Map<GroupResource, ObjectPage> cached = new HashMap<>();
             // Each store has its own revisions.
             for (List<GroupResource> ofStore :
                     types.stream().collect(Collectors.groupingBy(storeOf)).values()) {
-                Optional<Map<GroupResource, ObjectPage>> confirmed =
-                        caches.confirm(Set.copyOf(ofStore));
-                if (confirmed.isEmpty()) {
+                if (!caches.confirm(Set.copyOf(ofStore))) {
                     return false;
                 }
-                cached.putAll(confirmed.get());
             }
             for (ResourceInformer each : informers) {
-                ObjectPage state = Objects.requireNonNull(cached.get(each.groupResource()));
-                if (!each.awaitState(state, INFORMER_WAIT)) {
+                if (!each.awaitState(caches.objectsOf(each.groupResource()), INFORMER_WAIT)) {
                     return false;
                 }
             }

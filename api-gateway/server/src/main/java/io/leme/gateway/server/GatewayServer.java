@@ -230,6 +230,7 @@ public final class GatewayServer implements AutoCloseable {
                 new StateMetrics(
                         VersionHandler.info(schemas.features()),
                         caches::objectCounts,
+                        caches::indexProgress,
                         api.controllers().remote()::states));
         RequestLimits limits = settings.serving().limits();
         var flows = new FlowControl(limits.seats(), limits.seatWait(), metrics.flows());
@@ -293,7 +294,11 @@ public final class GatewayServer implements AutoCloseable {
         Optional<String> keysUri = settings.api().tokens().keysUri();
         var history =
                 new HistoryWiring(
-                        settings, api.storage().stores(), api.registry().catalog(), api.context());
+                        settings,
+                        api.storage().stores(),
+                        api.storage().caches()::usage,
+                        api.registry().catalog(),
+                        api.context());
         Handler routes =
                 history.before(
                         GatewayRoutes.of(

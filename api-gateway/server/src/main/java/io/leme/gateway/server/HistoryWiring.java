@@ -17,6 +17,7 @@ import io.leme.gateway.history.store.StoreSources;
 import io.leme.gateway.history.store.StoreSurvey;
 import io.leme.gateway.history.store.StoresHandler;
 import io.leme.gateway.http.Handler;
+import io.leme.machinery.meta.GroupResource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Connects the API group `history.leme.io` and the path of `leme status` with the stores.
 record HistoryWiring(
         ServerSettings settings,
         ResourceStores stores,
+        Supplier<Map<GroupResource, Map<String, Long>>> usage,
         ServedCatalog catalog,
         WiringContext context) {
     /// Adds the resources that are served to the catalog, and returns the handler that replaces
@@ -90,6 +93,7 @@ record HistoryWiring(
                         stores.clients().keySet().stream().map(this::served).toList(),
                         settings.store().prefix() + "/",
                         catalog::enabled,
+                        usage,
                         stores.metrics(),
                         context.wallClock(),
                         context.nanoTime());

@@ -252,6 +252,16 @@ final class ResourceStores implements ObjectStores {
         }
 
         @Override
+        public List<Entry> readAll(List<String> wanted, long revision) {
+            return lists.measure(() -> below.readAll(wanted, revision));
+        }
+
+        @Override
+        public boolean continues(String prefix, String lineage, long revision) {
+            return below.continues(prefix, lineage, revision);
+        }
+
+        @Override
         public boolean supportsProgress() {
             return below.supportsProgress();
         }

@@ -4,6 +4,7 @@ import io.leme.client.LemeClient;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.cache.CacheSettings;
 import io.leme.gateway.cache.CachedObjectStores;
+import io.leme.gateway.cache.IndexSettings;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StorageSettings;
@@ -21,6 +22,7 @@ import io.leme.gateway.storage.format.StorageEncoding;
 import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.telemetry.StoreCallMetrics;
 import io.leme.machinery.workqueue.PeriodicTask;
+import io.leme.machinery.workqueue.WorkGate;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -49,6 +51,9 @@ record StorageStage(
         long openedNanos) {
     /// For a gateway that serves the history, and leaves the compaction to others.
     private static final Duration WINDOW_REFRESH = Duration.ofMinutes(1);
+
+    /// This system property acts as `--watch-cache=false`, for tests that don't choose the flags.
+    private static final String ALL_LARGE_PROPERTY = "leme.gateway.allKindsLarge";
 
     /// Waits for the stores, without a time limit.
     static StorageStage open(ServerSettings settings, int port, WiringContext context)
@@ -93,6 +98,7 @@ record StorageStage(
                         new CachedObjectStores(
                                 stores,
                                 CacheSettings.STANDARD,
+                                indexes(settings, !context.gate().equals(WorkGate.NONE)),
                                 context.memory(),
                                 context.nanoTime()));
         encryption.onNewKeys(caches::retryUnreadable);
@@ -106,6 +112,16 @@ record StorageStage(
                 caches,
                 encryption,
                 context.nanoTime().getAsLong());
+    }
+
+    /// @param shared whether controllers in this process hold the cached objects too
+    private static IndexSettings indexes(ServerSettings settings, boolean shared) {
+        StorageSettings storage = settings.storage();
+        IndexSettings.Threshold usual =
+                shared ? IndexSettings.Threshold.FULL_HEAP : IndexSettings.Threshold.LARGE_TYPE;
+        boolean caches = storage.cachesObjects() && !Boolean.getBoolean(ALL_LARGE_PROPERTY);
+        return new IndexSettings(
+                storage.indexFolder(), caches ? usual : IndexSettings.Threshold.NONE);
     }
 
     private static StorageFormat format(

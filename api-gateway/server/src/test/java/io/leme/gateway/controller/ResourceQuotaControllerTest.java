@@ -16,6 +16,7 @@ import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -92,6 +93,40 @@ class ResourceQuotaControllerTest {
                         "pods \"b\" is forbidden: failed quota: q: must specify requests.cpu for:"
                                 + " c");
         create("configmaps", "{'metadata':{'name':'free'}}", WriteOptions.DEFAULT);
+    }
+
+    @Test
+    void objectsOfAllKindsAreChargedForTheirBytesAndTheirGrowth() {
+        quota("{'hard':{'leme.io/object-bytes':'10Ki'},'scopes':['BestEffort']}");
+        String map = "{'metadata':{'name':'%s'},'data':{'k':'%s'}}";
+        var name = new NamespacedName(NAMESPACE, "m");
+        Resource maps = resource("configmaps");
+        create("configmaps", map.formatted("m", "x".repeat(6000)), WriteOptions.DEFAULT);
+
+        assertThatThrownBy(() ->
+                        create(
+                                "secrets",
+                                map.formatted("s", "eHh4".repeat(1500)),
+                                WriteOptions.DEFAULT))
+                .hasMessageContaining("exceeded quota: q, requested: leme.io/object-bytes=");
+        assertThatThrownBy(() ->
+                        GatewayWrites.edit(
+                                maps,
+                                name,
+                                "",
+                                each -> each.withObject("/data").put("l", "x".repeat(6000))))
+                .hasMessageContaining("exceeded quota");
+
+        GatewayWrites.edit(maps, name, "", each -> each.remove("data"));
+        reconciler.recalculate(NAMESPACE);
+        reconciler.recalculate(NAMESPACE);
+        assertThat(used().path("leme.io/object-bytes").asLong())
+                .isEqualTo(
+                        maps.get(name, "").jsonLength()
+                                + resource("services")
+                                        .stored()
+                                        .bytesIn(NAMESPACE, new ReadVersion.MostRecent()));
+        create("secrets", map.formatted("s", "eHh4".repeat(1500)), WriteOptions.DEFAULT);
     }
 
     @Test
@@ -343,7 +378,7 @@ class ResourceQuotaControllerTest {
     private void makeUnlistable(Resource resource) {
         InvocationHandler handler =
                 (_, method, arguments) -> {
-                    if (method.getName().equals("list")) {
+                    if (method.getName().startsWith("list")) {
                         throw ApiErrors.internal("the conversion failed");
                     }
                     return method.invoke(resource, arguments);

@@ -12,7 +12,6 @@ import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.kind.EngineFixture;
-import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
 import java.util.List;
@@ -83,35 +82,16 @@ class NodeAuthorizationTest extends EngineFixture {
     }
 
     @Test
-    void onlyWithStoredNodesIsTheGraphReadAtTheStart() {
-        var wiring =
-                new AuthorizationWiring(
-                        STANDARD,
-                        AnonymousAccess.BY_ROLES,
-                        Features.STANDARD,
-                        closer,
-                        new AuthorizationWiring.WebhookContext(() -> 0, Optional.empty()));
-        wiring.follow(catalog);
-        assertThat(wiring.followNodes(catalog)).isEmpty();
+    void whatSimulatedNodesDoNeedsNoPods() {
+        var nodes = new NodeAuthorizer(Features.STANDARD);
 
-        createIn(resource("", "nodes"), "", "{'metadata':{'name':'n1'}}");
-        assertThat(wiring.followNodes(catalog)).hasSize(5);
-    }
-
-    /// The catalog is empty, so an attempt to watch pods would fail.
-    @Test
-    void whatSimulatedNodesDoNeedsNoWatchOfPods() {
-        try (var nodes = new NodeAuthorizer(Features.STANDARD)) {
-            nodes.followOnDemand(new ResourceCatalog(List.of()));
-
-            assertThat(
-                            List.of(
-                                    new Action.OnResource("update", "", "pods", "status", "a", "p"),
-                                    new Action.OnResource("delete", "", "pods", "", "a", "p"),
-                                    new Action.OnResource("create", "", "events", "", "a", "")))
-                    .map(action -> nodes.decide(KUBELET, action))
-                    .hasOnlyElementsOfType(Decision.Allowed.class);
-        }
+        assertThat(
+                        List.of(
+                                new Action.OnResource("update", "", "pods", "status", "a", "p"),
+                                new Action.OnResource("delete", "", "pods", "", "a", "p"),
+                                new Action.OnResource("create", "", "events", "", "a", "")))
+                .map(action -> nodes.decide(KUBELET, action))
+                .hasOnlyElementsOfType(Decision.Allowed.class);
     }
 
     private Authorizer start(AuthorizationSettings settings) throws InterruptedException {

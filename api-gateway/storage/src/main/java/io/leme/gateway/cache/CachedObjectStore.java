@@ -1,8 +1,10 @@
 package io.leme.gateway.cache;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.cache.index.IndexedObjects;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
+import io.leme.gateway.storage.ObjectReference;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectWatch;
@@ -22,16 +24,16 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
-/// An object store that serves lists and watches from memory and forwards everything else to the
-/// store below.
+/// An object store that serves lists and watches from memory or an index, and forwards everything
+/// else to the store below.
 final class CachedObjectStore implements ObjectStore, AutoCloseable {
     private static final ListQuery READABLE =
             ListQuery.mostRecent(SelectionPredicate.EVERYTHING.with(OnUnreadable.SKIP));
-
-    /// No namespace has this name.
-    private static final SelectionPredicate NOTHING = SelectionPredicate.namespace("-");
 
     private final ObjectStore below;
 
@@ -57,18 +59,23 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             StoredType type,
             CacheSettings settings,
             CacheMemory memory,
-            TextEviction eviction) {
+            LargeTypes largeTypes) {
         WatchCache state = memory.open(type, settings, below);
-        eviction.add(state);
-        var reflector = new Reflector(below, type, state, settings, eviction);
+        var reflector = new Reflector(below, type, state, settings, largeTypes);
         reflector.start();
         var pages = new CachedPages(state, new RequestCharges(type, state, memory));
         return new CachedObjectStore(below, settings, reflector, pages);
     }
 
-    /// Releases the snapshots of expired paginated lists.
+    /// Releases what expired continue tokens have needed.
     void expirePages() {
         state.objects().pages().expire(charges.memory().nanoTime());
+        indexed().ifPresent(large -> large.keeper().sweep(charges.memory().nanoTime()));
+    }
+
+    /// Empty while the objects are on the heap.
+    Optional<IndexedObjects> indexed() {
+        return Optional.ofNullable(state.indexed());
     }
 
     /// Ends the watches if the cache has been cut off from the store for too long, so that their
@@ -94,22 +101,64 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
 
     /// Waits briefly until the cache has every change up to a revision. If the store reports no
     /// progress, the cache is compared with a list.
-    ///
-    /// @return the cached objects; empty if the cache lags
-    Optional<ObjectPage> confirm(long revision) {
+    boolean confirm(long revision) {
         if (below.supportsProgress()) {
-            return await(revision) ? Optional.of(all()) : Optional.empty();
+            return await(revision);
         }
         ObjectPage stored = below.list(READABLE);
         return await(Math.max(1, stored.newestVersion()))
-                ? Optional.of(all())
-                        .filter(cached ->
-                                stored.isReachedBy(cached.resourceVersion(), cached.items().size()))
-                : Optional.empty();
+                && state.read(at -> stored.isReachedBy(at, (int) readableCount()));
     }
 
-    private ObjectPage all() {
-        return pages.first(READABLE.selection(), 0);
+    private long readableCount() {
+        IndexedObjects large = state.indexed();
+        return large == null
+                ? state.size() - state.unreadable().size()
+                : large.status().objects() - large.status().unreadable();
+    }
+
+    /// All objects that can be read, as far as the cache has come.
+    ObjectPage all() {
+        return list(new ListQuery(READABLE.selection(), new ReadVersion.Any(), 0, ""));
+    }
+
+    /// Reads from the heap, unless the type is large or has become so meanwhile.
+    private <T> T read(Supplier<T> fromHeap, Function<IndexedReads, T> fromIndex) {
+        IndexedObjects large = state.indexed();
+        if (large == null) {
+            T result = fromHeap.get();
+            large = state.indexed();
+            if (large == null) {
+                return result;
+            }
+        }
+        return fromIndex.apply(readsOf(large));
+    }
+
+    private IndexedReads readsOf(IndexedObjects large) {
+        return new IndexedReads(large, state, below, charges, settings, this::await);
+    }
+
+    @Override
+    public long bytesIn(String namespace, ReadVersion version) {
+        return read(
+                () ->
+                        isReady() && isFresh(version)
+                                ? usage().getOrDefault(namespace, 0L)
+                                : below.bytesIn(namespace, version),
+                large -> large.bytesIn(namespace, version));
+    }
+
+    /// The bytes of the objects of each namespace, as far as they are known.
+    Map<String, Long> usage() {
+        return read(state.objects()::usage, large -> large.objects().usage());
+    }
+
+    @Override
+    public boolean mayHave(ObjectReference reference) {
+        return read(
+                () -> !isReady() || state.objects().mayHave(reference),
+                large -> large.mayHave(reference));
     }
 
     /// The error of a value that can't be read, if there is any.
@@ -118,12 +167,15 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     }
 
     boolean hasUnreadable(String namespace) {
-        return state.hasUnreadable(namespace);
+        return read(() -> state.hasUnreadable(namespace), large -> large.hasUnreadable(namespace));
     }
 
     /// -1 while the cache is not filled.
     long objectCount() {
-        return isReady() ? state.size() : -1;
+        return indexed()
+                .map(IndexedObjects::status)
+                .map(each -> each.remaining() < 0 ? -1 : each.objects() + each.remaining())
+                .orElseGet(() -> isReady() ? (long) state.size() : -1);
     }
 
     WatchCache state() {
@@ -132,6 +184,7 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
 
     void retryUnreadable() {
         reflector.retryUnreadable();
+        indexed().ifPresent(large -> large.keeper().reseal());
     }
 
     /// Requests progress from the store, so that the revision of the cache stays current while no
@@ -142,11 +195,15 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
 
     @Override
     public Optional<ApiObject> get(NamespacedName name, ReadVersion version) {
+        return read(() -> getCached(name, version), large -> large.get(name, version));
+    }
+
+    private Optional<ApiObject> getCached(NamespacedName name, ReadVersion version) {
         return switch (version) {
             case ReadVersion.MostRecent _, ReadVersion.Exact _ -> {
                 Optional<ApiObject> cached = state.find(name);
-                cached.ifPresent(charges::read);
-                yield cached.filter(ApiObject::hasText).isPresent()
+                cached.ifPresent(each -> charges.read(each.jsonLength()));
+                yield cached.isPresent()
                         ? below.get(name, version, cached.get())
                         : below.get(name, version);
             }
@@ -160,14 +217,15 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     }
 
     private Optional<ApiObject> find(NamespacedName name) {
-        Optional<ApiObject> cached = state.find(name).map(ReadErrors::requireReadable);
-        return cached.isEmpty() || cached.get().hasText()
-                ? cached
-                : get(name, new ReadVersion.MostRecent());
+        return state.find(name).map(ReadErrors::requireReadable);
     }
 
     @Override
     public ObjectPage list(ListQuery query) {
+        return read(() -> listCached(query), large -> large.list(query));
+    }
+
+    private ObjectPage listCached(ListQuery query) {
         if (!query.continueToken().isEmpty()) {
             return pages.next(query, this::isRetained).orElseGet(() -> below.list(query));
         }
@@ -199,12 +257,12 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
 
     @Override
     public UpdateOutcome guaranteedUpdate(NamespacedName name, ObjectUpdate update) {
-        Optional<ApiObject> cached = state.find(name);
+        Optional<ApiObject> cached = read(() -> state.find(name), large -> large.guess(name));
         ObjectUpdate checked = charges.withinRoom(update);
         return charges.write(
                 cached,
                 () ->
-                        cached.filter(ApiObject::hasText).isPresent()
+                        cached.isPresent()
                                 ? below.guaranteedUpdate(name, cached.get(), checked)
                                 : below.guaranteedUpdate(name, checked));
     }
@@ -253,10 +311,23 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
             case WatchQuery.Start.After(long revision) -> state.watchAfter(query, revision);
             case WatchQuery.Start.Now now -> state.watchNow(query);
             case WatchQuery.Start.WithState(ReadVersion version, boolean endBookmark) ->
+                    watchWithState(query, version);
+        };
+    }
+
+    private ObjectWatch watchWithState(WatchQuery query, ReadVersion version) {
+        Optional<ObjectWatch> fromHeap = Optional.empty();
+        if (state.indexed() == null) {
+            fromHeap =
                     isFresh(version)
                             ? state.watchWithState(query)
-                            : state.watchAfterState(query, below.list(query.stateQuery(version)));
-        };
+                            : Optional.of(
+                                    state.watchAfterState(
+                                            query, below.list(query.stateQuery(version))));
+        }
+        return fromHeap.orElseGet(() ->
+                state.watchWithPages(
+                        query, readsOf(indexed().orElseThrow()).stateRevision(query, version)));
     }
 
     @Override
@@ -276,7 +347,9 @@ final class CachedObjectStore implements ObjectStore, AutoCloseable {
     /// Whether the store has not compacted a revision. It is asked for a range without keys.
     private boolean isRetained(long revision) {
         try {
-            below.list(new ListQuery(NOTHING, new ReadVersion.Exact(revision), 1, ""));
+            below.list(
+                    new ListQuery(
+                            SelectionPredicate.NOTHING, new ReadVersion.Exact(revision), 1, ""));
             return true;
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.EXPIRED);

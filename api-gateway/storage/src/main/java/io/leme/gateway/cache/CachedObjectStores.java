@@ -21,8 +21,6 @@ import java.util.function.LongSupplier;
 
 /// Opens object stores with a cache in front. `close` ends all watches; the stores below stay open.
 public final class CachedObjectStores implements ObjectStores, AutoCloseable {
-    /// A sweep makes room for the budget divided by this, at most.
-    private static final int SWEPT_SHARE = 64;
 
     /// The cache of a closed type stops at this sweep, when its watches have had the last changes.
     private static final int LAST_SWEEP = 2;
@@ -32,7 +30,7 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
     private final ObjectStores below;
     private final CacheSettings settings;
     private final CacheMemory memory;
-    private final TextEviction eviction;
+    private final LargeTypes largeTypes;
     private final List<CachedObjectStore> opened = new CopyOnWriteArrayList<>();
     private final Map<String, List<CachedObjectStore>> byGroup = new ConcurrentHashMap<>();
 
@@ -41,21 +39,31 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
 
     private volatile boolean filled;
 
+    /// Caches that need no folder.
     public CachedObjectStores(
             ObjectStores below,
             CacheSettings settings,
             MemoryBudget budget,
             LongSupplier nanoTime) {
+        this(below, settings, IndexSettings.IN_MEMORY, budget, nanoTime);
+    }
+
+    public CachedObjectStores(
+            ObjectStores below,
+            CacheSettings settings,
+            IndexSettings indexes,
+            MemoryBudget budget,
+            LongSupplier nanoTime) {
         this.below = below;
         this.settings = settings;
         this.memory = new CacheMemory(budget, nanoTime);
-        this.eviction = new TextEviction(budget);
+        this.largeTypes = new LargeTypes(indexes, budget);
     }
 
     @Override
     public ObjectStore open(StoredType type) {
         CachedObjectStore store =
-                CachedObjectStore.open(below.open(type), type, settings, memory, eviction);
+                CachedObjectStore.open(below.open(type), type, settings, memory, largeTypes);
         opened.add(store);
         byGroup.compute(
                 type.resource().group(),
@@ -87,8 +95,8 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return below;
     }
 
-    /// Whether the caches of all types have been filled once. A type that is opened later does not
-    /// count, because all gateways open it at the same moment.
+    /// Whether all types have been read once, or have turned out to be large. A type that is opened
+    /// later does not count, because all gateways open it at the same moment.
     public boolean isReady() {
         if (!filled && opened.stream().allMatch(CachedObjectStore::isReady)) {
             filled = true;
@@ -98,22 +106,39 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
 
     /// Confirms that the caches of some types have all that was written before the call.
     ///
-    /// @return their objects; empty if one of them lags
+    /// @return false if one of them lags
     /// @throws io.leme.machinery.meta.status.ApiException if the store can't be read
-    public Optional<Map<GroupResource, ObjectPage>> confirm(Set<GroupResource> types) {
+    public boolean confirm(Set<GroupResource> types) {
         List<CachedObjectStore> chosen =
                 opened.stream().filter(each -> types.contains(each.resource())).toList();
         long revision = chosen.getFirst().currentRevision();
         chosen.forEach(CachedObjectStore::requestProgress);
-        Map<GroupResource, ObjectPage> objects = new HashMap<>();
-        for (CachedObjectStore each : chosen) {
-            Optional<ObjectPage> page = each.confirm(revision);
-            if (page.isEmpty()) {
-                return Optional.empty();
-            }
-            objects.put(each.resource(), page.get());
-        }
-        return Optional.of(objects);
+        return chosen.stream().allMatch(each -> each.confirm(revision));
+    }
+
+    /// All objects of a small type that can be read, as far as its cache has come.
+    public ObjectPage objectsOf(GroupResource type) {
+        return opened.stream()
+                .filter(each -> each.resource().equals(type))
+                .findFirst()
+                .orElseThrow()
+                .all();
+    }
+
+    /// The part of each large type that its index has.
+    public Map<GroupResource, Double> indexProgress() {
+        Map<GroupResource, Double> all = new HashMap<>();
+        opened.forEach(each ->
+                each.indexed()
+                        .ifPresent(large -> all.put(each.resource(), large.status().progress())));
+        return all;
+    }
+
+    /// The length of the JSON of the objects of each type and namespace, as far as it is known.
+    public Map<GroupResource, Map<String, Long>> usage() {
+        Map<GroupResource, Map<String, Long>> all = new HashMap<>();
+        opened.forEach(each -> all.put(each.resource(), each.usage()));
+        return all;
     }
 
     /// Ends the watches of clients with 410, because the cluster is being reset.
@@ -178,21 +203,23 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return opened.stream().anyMatch(each -> each.hasUnreadable(namespace));
     }
 
-    /// Drops old changes from the histories, and evicts texts for watches and streams that have
-    /// been opened. To be called every few seconds.
+    /// Drops old changes from the histories and the indexes. To be called every few seconds.
     public void sweep() {
         closing.forEach(this::continueClosing);
         memory.sweep();
         opened.forEach(CachedObjectStore::expirePages);
         opened.forEach(CachedObjectStore::endWatchesIfCutOff);
-        eviction.makeRoom(memory.budget().totalBytes() / SWEPT_SHARE);
     }
 
     /// The memory is released one sweep after the stop, when nothing is added any more.
     private void continueClosing(CachedObjectStore store, int sweeps) {
         if (sweeps == LAST_SWEEP) {
             closing.remove(store);
-            eviction.remove(store.state());
+            store.indexed()
+                    .ifPresent(large -> {
+                        large.keeper().delete();
+                        large.forget();
+                    });
             memory.release(store.state());
             return;
         }
@@ -217,5 +244,6 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         opened.forEach(CachedObjectStore::close);
         closing.keySet().forEach(CachedObjectStore::close);
         memory.close();
+        largeTypes.folder().close();
     }
 }

@@ -2,7 +2,7 @@ package io.leme.gateway.cache;
 
 import io.leme.gateway.cache.objects.ObjectSet;
 import io.leme.gateway.cache.objects.ObjectSnapshot;
-import io.leme.gateway.cache.objects.StoredTexts;
+import io.leme.gateway.storage.ObjectReference;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchSignal;
@@ -12,9 +12,6 @@ import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.NamespacedName;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,18 +25,13 @@ import org.jspecify.annotations.Nullable;
 final class CachedObjects {
     private final StoredType type;
     private final MemoryBudget budget;
-    private final StoredTexts texts;
+
     private final UnreadableObjects unreadable;
     private final PageSnapshots pages;
 
-    /// The states that the changes of the next revision replace.
-    private final Map<NamespacedName, ApiObject> predecessors = new HashMap<>();
-
     private volatile ObjectSet objects;
-    private volatile @Nullable ObjectSet filling;
 
-    CachedObjects(StoredType type, MemoryBudget budget, StoredTexts texts) {
-        this.texts = texts;
+    CachedObjects(StoredType type, MemoryBudget budget) {
         this.type = type;
         this.budget = budget;
         this.unreadable = new UnreadableObjects(type.resource());
@@ -53,15 +45,15 @@ final class CachedObjects {
         private final List<ApiObject> placeholders = new ArrayList<>();
         private ObjectSet unused = listed;
 
-        private Replacement() {
-            filling = listed;
-        }
-
         void add(ApiObject object) {
             listed.put(object.textOnly());
             if (object.readError() != null) {
                 placeholders.add(object);
             }
+        }
+
+        long bytes() {
+            return listed.bytes();
         }
 
         void commit() {
@@ -73,7 +65,7 @@ final class CachedObjects {
 
         @Override
         public void close() {
-            filling = null;
+
             unused.drop();
         }
     }
@@ -82,51 +74,13 @@ final class CachedObjects {
         return new Replacement();
     }
 
-    StoredTexts texts() {
-        return texts;
-    }
-
-    /// Does the work for [#apply] that may wait or take long. A watch whose selection an object
-    /// leaves gets its last state, so the text of a stub is read if that can happen.
-    void prepare(List<WatchSignal.Changed> changes) {
-        predecessors.clear();
-        for (WatchSignal.Changed change : changes) {
-            ApiObject next = change.object();
-            boolean deleted = change.type() == WatchSignal.ChangeType.DELETED;
-            if (!deleted) {
-                var _ = objects.nodeOf(next);
-            }
-            ApiObject last = objects.find(next.name());
-            if (last != null && !last.hasText() && (deleted || !isSelectedAlike(last, next))) {
-                last =
-                        texts.loadReplaced(
-                                last.name(), last.resourceVersion(), next.resourceVersion() - 1);
-            }
-            if (last != null) {
-                predecessors.put(next.name(), last);
-            }
-        }
-    }
-
-    /// Fields of custom objects count as different, because selectors see them with their defaults.
-    private boolean isSelectedAlike(ApiObject last, ApiObject next) {
-        return next.readError() == null
-                && Arrays.equals(last.labelsJson(), next.labelsJson())
-                && type.fieldLabels().get().stream()
-                        .allMatch(label ->
-                                type.definitionKey().isEmpty()
-                                        && next.field(label, type.fields())
-                                                .equals(last.knownField(label)));
-    }
-
     /// @return null for the deletion of an object that is not there
     @Nullable ObjectChange apply(WatchSignal.Changed signal) {
         NamespacedName name = signal.object().name();
-        ApiObject prepared = predecessors.remove(name);
-        ApiObject before = prepared == null ? objects.find(name) : prepared;
+        ApiObject before = objects.find(name);
         ApiObject after = null;
         if (signal.type() != WatchSignal.ChangeType.DELETED) {
-            after = withLastReadableState(signal.object(), before).textOnly();
+            after = signal.object().withLastReadable(before).textOnly();
             objects.put(after);
         } else if (before == null) {
             return null;
@@ -138,26 +92,17 @@ final class CachedObjects {
         return new ObjectChange(name, before, after, signal.object().resourceVersion());
     }
 
-    /// Watches keep the last readable state of an object, and their next event has to follow from
-    /// it.
-    private static ApiObject withLastReadableState(ApiObject object, @Nullable ApiObject last) {
-        ApiObject.ReadError error = object.readError();
-        return error == null || last == null
-                ? object
-                : last.at(object.resourceVersion()).unreadable(error);
-    }
-
-    /// @return a placeholder if the object can't be read, or a stub
+    /// @return a placeholder if the object can't be read
     Optional<ApiObject> find(NamespacedName name) {
         return Optional.ofNullable(objects.find(name));
     }
 
-    /// The objects that a selection matches now, which may be stubs. They are filtered when the
-    /// supplier is called, which needs no lock.
-    Supplier<List<ApiObject>> select(SelectionPredicate selection, long revision) {
+    /// The objects that a selection matches now. They are filtered when the supplier is called,
+    /// which needs no lock.
+    Supplier<List<ApiObject>> select(SelectionPredicate selection) {
         List<ApiObject> scope = scope(selection);
         if (!selection.isWholeScope() || !unreadable.isEmpty()) {
-            return () -> matching(scope, revision, selection, 0);
+            return () -> matching(scope, selection, 0);
         }
         // A view of one namespace would keep the objects of all.
         return selection.namespace().isEmpty() ? () -> scope : () -> List.copyOf(scope);
@@ -172,15 +117,12 @@ final class CachedObjects {
     }
 
     /// @param limit 0 for all
-    List<ApiObject> matching(
-            List<ApiObject> scope, long revision, SelectionPredicate selection, long limit) {
+    List<ApiObject> matching(List<ApiObject> scope, SelectionPredicate selection, long limit) {
         var slice = new TimeSlice();
         List<ApiObject> selected = new ArrayList<>();
-        Iterator<ApiObject> readable =
-                selection.hasReading() ? texts.onDemand(scope, revision) : null;
         for (ApiObject object : scope) {
             slice.check();
-            if (selection.matches(readable == null ? object : readable.next(), type.fields())) {
+            if (selection.matches(object, type.fields())) {
                 selected.add(object);
                 if (selected.size() == limit) {
                     break;
@@ -205,21 +147,12 @@ final class CachedObjects {
         return text;
     }
 
-    /// Replaces a few objects by stubs, and returns the memory that this frees.
-    long evict() {
-        long freed = largerSet().evict(texts);
-        pages.countReplaced(freed);
-        return freed;
+    boolean mayHave(ObjectReference reference) {
+        return objects.mayHave(reference);
     }
 
-    long evictableBytes() {
-        return largerSet().evictableBytes();
-    }
-
-    private ObjectSet largerSet() {
-        ObjectSet next = filling;
-        ObjectSet present = objects;
-        return next != null && next.evictableBytes() > present.evictableBytes() ? next : present;
+    Map<String, Long> usage() {
+        return objects.usage();
     }
 
     UnreadableObjects unreadable() {

@@ -1,13 +1,11 @@
 package io.leme.gateway.cache;
 
 import io.leme.gateway.cache.objects.ObjectSnapshot;
-import io.leme.gateway.cache.objects.StoredTexts;
 import io.leme.gateway.storage.ContinueToken;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.memory.RequestMemory;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: any, but no event loop.
 record CachedPages(WatchCache cache, RequestCharges charges) {
-    /// What is added to each stub of a list to read its text.
-    private static final int STUB_BYTES = 200;
 
     /// The objects that a list may have.
     ///
@@ -71,14 +67,9 @@ record CachedPages(WatchCache cache, RequestCharges charges) {
                 whole && scope.all != null
                         ? scope.objects
                         : cache.objects()
-                                .matching(
-                                        scope.objects,
-                                        scope.revision,
-                                        selection,
-                                        whole ? 0 : limit + 1L);
+                                .matching(scope.objects, selection, whole ? 0 : limit + 1L);
         List<ApiObject> items = List.copyOf(found.subList(0, Math.min(limit, found.size())));
         charges.list(items, scope.position);
-        items = withTexts(items, scope.revision, whole);
         if (found.size() <= limit) {
             return new ObjectPage(scope.revision, items, "", OptionalLong.empty());
         }
@@ -87,22 +78,5 @@ record CachedPages(WatchCache cache, RequestCharges charges) {
                 items,
                 selection.tokenAfter(items.getLast().name(), scope.revision),
                 whole ? OptionalLong.of(found.size() - limit) : OptionalLong.empty());
-    }
-
-    private List<ApiObject> withTexts(List<ApiObject> items, long revision, boolean contiguous) {
-        long stubs = 0;
-        long bytes = 0;
-        for (ApiObject each : items) {
-            if (!each.hasText()) {
-                stubs++;
-                bytes += each.jsonLength();
-            }
-        }
-        if (stubs == 0) {
-            return items;
-        }
-        // The first batch, the current one, and the response of the store.
-        RequestMemory.charge(STUB_BYTES * stubs + 3 * Math.min(bytes, StoredTexts.BATCH_BYTES));
-        return cache.objects().texts().lazily(items, revision, contiguous);
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.gateway.cache;
 
-import io.leme.gateway.cache.objects.StoredTexts;
+import io.leme.gateway.cache.index.IndexedObjects;
+import io.leme.gateway.cache.objects.ObjectSet;
 import io.leme.gateway.storage.BackgroundRead;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
@@ -17,13 +18,15 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.ExponentialBackoff;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the cache of one type up to date, like client-go's reflector: lists the objects, then
-/// watches for changes, and starts over when the watch fails.
+/// watches for changes, and starts over when the watch fails. A type that turns out to be large
+/// moves to an index, and stays there until the gateway ends.
 ///
 /// Threads: its own thread is the only one that adds, replaces or removes versions of objects.
 final class Reflector implements AutoCloseable {
@@ -38,10 +41,7 @@ final class Reflector implements AutoCloseable {
     /// With a large heap, a page has several chunks, so that the store reads one while the one
     /// before is decoded.
     private static final long PAGE_BYTES =
-            Math.clamp(
-                    Runtime.getRuntime().maxMemory() / 160,
-                    StoredTexts.BATCH_BYTES,
-                    4L * StoredTexts.BATCH_BYTES);
+            Math.clamp(Runtime.getRuntime().maxMemory() / 160, 2 << 20, 8 << 20);
 
     /// Longer than an election, and than most restarts of a single member.
     private static final Duration MAX_OUTAGE = Duration.ofSeconds(15);
@@ -49,18 +49,11 @@ final class Reflector implements AutoCloseable {
     private static final SelectionPredicate ALL =
             SelectionPredicate.EVERYTHING.with(OnUnreadable.REPORT);
 
-    private static final List<StatusReason> PASSING =
-            List.of(
-                    StatusReason.TOO_MANY_REQUESTS,
-                    StatusReason.SERVICE_UNAVAILABLE,
-                    StatusReason.SERVER_TIMEOUT,
-                    StatusReason.TIMEOUT);
-
     private final ObjectStore store;
     private final StoredType type;
     private final WatchCache state;
-    private final CacheSettings settings;
-    private final TextEviction eviction;
+    private final LargeTypes largeTypes;
+    private final ExponentialBackoff backoff;
     private final Thread thread;
 
     private volatile @Nullable ObjectWatch watch;
@@ -75,17 +68,20 @@ final class Reflector implements AutoCloseable {
     /// Whether keys have changed since the last list began.
     private volatile boolean keysChanged;
 
+    /// Whether the index can't go on from the revision of the cache. Used by the own thread.
+    private boolean missedChanges;
+
     Reflector(
             ObjectStore store,
             StoredType type,
             WatchCache state,
             CacheSettings settings,
-            TextEviction eviction) {
+            LargeTypes largeTypes) {
         this.store = store;
-        this.eviction = eviction;
+        this.largeTypes = largeTypes;
+        this.backoff = new ExponentialBackoff(settings.shortestPause(), settings.longestPause());
         this.type = type;
         this.state = state;
-        this.settings = settings;
         this.thread = Thread.ofVirtual().name("cache-" + type.resource()).unstarted(this::run);
     }
 
@@ -131,13 +127,18 @@ final class Reflector implements AutoCloseable {
     }
 
     private boolean mayHeal() {
-        return keysChanged && !state.unreadable().isEmpty();
+        IndexedObjects large = state.indexed();
+        return keysChanged
+                && (large == null
+                        ? !state.unreadable().isEmpty()
+                        : large.status().unreadable() > 0);
     }
 
     @Override
     public void close() {
         closed = true;
         thread.interrupt();
+        Optional.ofNullable(state.indexed()).ifPresent(this::stopIfClosed);
         ObjectWatch open = watch;
         if (open != null) {
             open.close();
@@ -145,7 +146,6 @@ final class Reflector implements AutoCloseable {
     }
 
     private void run() {
-        var backoff = new ExponentialBackoff(settings.shortestPause(), settings.longestPause());
         int attempts = 1;
         while (!closed) {
             try {
@@ -164,38 +164,107 @@ final class Reflector implements AutoCloseable {
     /// Lists and watches; returns when the watch ends or the store can't be read.
     private void listAndWatch() throws InterruptedException {
         try {
-            keysChanged = false;
-            try (ObjectWatch open = store.follow(fill())) {
+            try (ObjectWatch open = openWatch()) {
                 watch = open;
                 listFailed = false;
                 applyChanges(open);
+                if (hasOutgrownHeap()) {
+                    moveToIndex(newIndex(), state.revision());
+                }
             } finally {
                 watch = null;
             }
         } catch (ApiException failure) {
             listFailed = true;
+            missedChanges |= failure.is(StatusReason.EXPIRED);
             logFailure(failure.status().reason(), failure.status().message());
         } catch (RuntimeException broken) {
+            missedChanges = true;
             if (!closed) {
                 LOG.error("The cache of {} has failed and starts over.", type.resource(), broken);
             }
         }
     }
 
-    /// Replaces the objects by a new list, and returns its revision. The next page is read while
-    /// the last one is made compact, and no more than these two are whole at a time.
-    private long fill() {
+    /// Fills the cache or prepares the index, and opens the watch that goes on from there.
+    private ObjectWatch openWatch() {
+        missedChanges |= mayHeal();
+        keysChanged = false;
+        IndexedObjects large = state.indexed();
+        if (large == null) {
+            large = newIndex();
+            if (!resume(large)) {
+                if (largeTypes.limitBytes(type, 0) >= 0 && fill()) {
+                    return store.follow(state.revision());
+                }
+                moveToIndex(large, store.currentRevision());
+            }
+        } else if (missedChanges) {
+            moveToIndex(large, store.currentRevision());
+        }
+        return large.source().follow(state.revision());
+    }
+
+    private IndexedObjects newIndex() {
+        return largeTypes.open(type, store.indexSource(), backoff);
+    }
+
+    /// Continues a saved index, unless the type has become so small that it fits the heap well.
+    private boolean resume(IndexedObjects large) {
+        OptionalLong saved =
+                state.revision() > 0 || ObjectSet.isConfiguration(type.resource())
+                        ? OptionalLong.empty()
+                        : large.keeper()
+                                .resume(store::currentRevision, largeTypes.limitBytes(type, 0) / 4);
+        saved.ifPresent(revision -> {
+            missedChanges = false;
+            state.resetTo(large, revision, large.keeper().resumedAt(), true);
+            stopIfClosed(large);
+        });
+        return saved.isPresent();
+    }
+
+    private void moveToIndex(IndexedObjects large, long revision) {
+        boolean wereReadable = large.status().unreadable() == 0;
+        large.restartAt(revision);
+        missedChanges = false;
+        state.resetTo(large, revision, revision, wereReadable);
+        stopIfClosed(large);
+    }
+
+    private void stopIfClosed(IndexedObjects large) {
+        if (closed) {
+            large.keeper().close();
+        }
+    }
+
+    private boolean hasOutgrownHeap() {
+        long bytes = state.objects().bytes();
+        return state.indexed() == null && bytes > largeTypes.limitBytes(type, bytes);
+    }
+
+    /// Replaces the objects by a new list. The next page is read while the last one is made
+    /// compact, and no more than these two are whole at a time.
+    ///
+    /// @return false as soon as the objects turn out not to fit the heap
+    private boolean fill() {
         try (CachedObjects.Replacement replacement = state.objects().replacement()) {
             ObjectPage page = list(FIRST_PAGE, "");
             while (!page.continueToken().isEmpty()) {
                 ObjectPage last = page;
+                long leastBytes =
+                        replacement.bytes()
+                                + ObjectSet.OBJECT_BYTES * last.remainingItemCount().orElse(0);
+                if (leastBytes > largeTypes.limitBytes(type, replacement.bytes())) {
+                    return false;
+                }
                 BackgroundRead<ObjectPage> next = BackgroundRead.start(() -> listAfter(last));
-                add(last, replacement);
+                last.items().forEach(replacement::add);
                 page = next.await();
             }
-            add(page, replacement);
+            page.items().forEach(replacement::add);
             state.reset(page.resourceVersion(), replacement::commit);
-            return page.resourceVersion();
+            return true;
         }
     }
 
@@ -209,45 +278,39 @@ final class Reflector implements AutoCloseable {
         return store.list(new ListQuery(ALL, new ReadVersion.MostRecent(), limit, token));
     }
 
-    private void add(ObjectPage page, CachedObjects.Replacement replacement) {
-        page.items().forEach(replacement::add);
-        eviction.makeRoom(page.items());
-    }
-
-    private void apply(List<WatchSignal.Changed> changes) throws InterruptedException {
-        prepare(changes);
-        state.apply(changes);
-        eviction.makeRoom(changes.stream().map(WatchSignal.Changed::object).toList());
-    }
-
-    /// Waits for a store that is overloaded or unavailable, because a new list would cost it far
-    /// more.
-    private void prepare(List<WatchSignal.Changed> changes) throws InterruptedException {
-        var backoff = new ExponentialBackoff(settings.shortestPause(), settings.longestPause());
-        for (int attempt = 1; ; attempt++) {
-            try {
-                state.objects().prepare(changes);
-                return;
-            } catch (ApiException failure) {
-                if (PASSING.stream().noneMatch(failure::is)) {
-                    throw failure;
-                }
-                logFailure(failure.status().reason(), failure.status().message());
-                Thread.sleep(backoff.after(attempt));
-            }
+    /// @param lineage of the store
+    private void apply(List<WatchSignal.Changed> changes, String lineage) {
+        IndexedObjects large = state.indexed();
+        if (large == null) {
+            state.apply(changes);
+            return;
         }
+        state.publish(large.apply(changes, lineage));
+        if (large.dropExcessPlaceholders()) {
+            state.expireWatches();
+        }
+    }
+
+    private void advance(long revision, String lineage) {
+        IndexedObjects large = state.indexed();
+        if (large != null) {
+            large.keeper().apply(revision, List.of(), lineage);
+        }
+        state.advance(revision);
     }
 
     private void applyChanges(ObjectWatch open) throws InterruptedException {
         var signals = new WatchRevisions(open);
-        while (!closed && !mayHeal()) {
+        while (!closed && !mayHeal() && !hasOutgrownHeap()) {
             switch (signals.next()) {
-                case WatchSignal.Changed first -> apply(signals.revisionOf(first));
-                case WatchSignal.Bookmark(long revision, boolean end) -> state.advance(revision);
+                case WatchSignal.Changed first -> apply(signals.revisionOf(first), open.lineage());
+                case WatchSignal.Bookmark(long revision, boolean end) ->
+                        advance(revision, open.lineage());
                 case WatchSignal.Failed(var status) -> {
                     if (status.equals(WatchSignal.Failed.OTHER_PAST)) {
                         state.forgetRevision();
                     }
+                    missedChanges |= status.reason().equals(StatusReason.EXPIRED.text());
                     logFailure(status.reason(), status.message());
                     return;
                 }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /// Charges the requests of clients for their work on the objects of one type, and refuses to let
-/// the type grow when the budget is full of what can't be evicted. The cache tells sizes before the
-/// store is asked. The gateway's own controllers are never refused.
+/// the type grow when the budget is full. The cache tells sizes before the store is asked. The
+/// gateway's own controllers are never refused.
 record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     /// Work on a smaller object is covered by the charge that every request has.
     private static final int SMALL_BYTES = 2048;
@@ -23,15 +23,11 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     /// By how much an object may grow when there is no room, so that it can still be deleted.
     private static final int TOLERATED_GROWTH_BYTES = 1024;
 
-    /// The usual ratio of an object's trees to its text.
-    private static final int TREE_FACTOR = 16;
-
     /// The references to an object in the copies of a list.
     private static final long REFERENCE_BYTES = 12;
 
     /// For the copies of an object on its way from the store.
-    void read(ApiObject cached) {
-        int bytes = cached.jsonLength();
+    void read(int bytes) {
         if (bytes > SMALL_BYTES) {
             RequestMemory.requireWorkspace(4L * bytes);
         }
@@ -41,18 +37,13 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     <T> T write(Optional<ApiObject> cached, Supplier<T> work) {
         int bytes = length(cached);
         if (bytes > SMALL_BYTES) {
-            long estimate = TreeCost.ofText(bytes) + treeBytes(cached.orElseThrow());
+            long estimate =
+                    TreeCost.ofText(bytes) + TreeCost.atMostOfJson(cached.orElseThrow().json());
             // What was stored while there was more room has to stay deletable.
             RequestMemory.requireWorkspace(
                     Math.min(estimate, memory.budget().requestLimitBytes() / 2));
         }
         return RequestMemory.preemptibly(bytes, RequestMeasurement.carry(work));
-    }
-
-    private static long treeBytes(ApiObject object) {
-        return object.hasText()
-                ? TreeCost.atMostOfJson(object.json())
-                : (long) TREE_FACTOR * object.jsonLength();
     }
 
     /// @param position of the history when the objects were current
@@ -94,8 +85,8 @@ record RequestCharges(StoredType type, WatchCache cache, CacheMemory memory) {
     }
 
     private boolean isFull() {
-        return !memory.budget().hasRoom(cache.objects().bytes())
-                && RequestMemory.current().isPresent();
+        long held = cache.indexed() == null ? cache.objects().bytes() : Long.MAX_VALUE;
+        return !memory.budget().hasRoom(held) && RequestMemory.current().isPresent();
     }
 
     private static int length(Optional<ApiObject> object) {

@@ -45,6 +45,10 @@ final class UnreadableObjects {
         first = placeholders.isEmpty() ? null : placeholders.firstEntry().getValue().readError();
     }
 
+    int size() {
+        return placeholders.size();
+    }
+
     boolean isEmpty() {
         return first == null;
     }

@@ -1,9 +1,11 @@
 package io.leme.gateway.cache;
 
-import io.leme.gateway.cache.objects.StoredTexts;
+import io.leme.gateway.cache.index.IndexedObjects;
+import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.WatchQuery;
@@ -26,6 +28,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The cached state of one type: the objects, their revision, the latest changes and the open
 /// watches.
@@ -45,13 +48,20 @@ final class WatchCache {
 
     private final OpenWatches watches;
 
+    /// Set once, when the type becomes large. From then on `objects` is empty.
+    private volatile @Nullable IndexedObjects indexed;
+
+    /// The revision of the store when a saved index was continued. No client is told that an
+    /// earlier one is the present.
+    private volatile long floor;
+
     /// The revision that the cache had when the store last went back.
     private volatile long lostRevision;
 
     WatchCache(StoredType type, CacheSettings settings, ObjectStore below, CacheMemory memory) {
         this.below = below;
         this.historyLimit = settings.historyLimit();
-        this.objects = new CachedObjects(type, memory.budget(), new StoredTexts(below));
+        this.objects = new CachedObjects(type, memory.budget());
         this.history = memory.newHistory();
         this.memory = memory;
         this.watches =
@@ -61,7 +71,7 @@ final class WatchCache {
                                 history,
                                 below,
                                 objects::compact,
-                                objects.texts()::load,
+                                this::statePage,
                                 memory.catchUp(),
                                 memory::nanoTime),
                         memory::countWatches);
@@ -72,18 +82,70 @@ final class WatchCache {
     /// @param position of the history at that revision
     record Snapshot(long revision, long position, List<ApiObject> objects) {}
 
+    /// Reads a page of the initial state of a watch. Without an index its selectors are left to the
+    /// watch, because one page could take a scan of the whole type.
+    private ObjectPage statePage(ListQuery query) {
+        SelectionPredicate selection = query.selection();
+        IndexedObjects large = indexed;
+        Optional<ObjectPage> page = Optional.empty();
+        if (large != null
+                && !selection.isWholeScope()
+                && query.version() instanceof ReadVersion.Exact(long at)
+                && at <= revision()) {
+            page = large.list(query, at, query.start());
+        }
+        SelectionPredicate scope =
+                selection.name().isPresent() && !selection.namespace().isEmpty()
+                        ? selection
+                        : SelectionPredicate.namespace(selection.namespace())
+                                .with(selection.onUnreadable());
+        return page.orElseGet(() -> below.list(query.withSelection(scope)));
+    }
+
+    /// Null while the objects are on the heap. A reader of these asks again afterwards, because
+    /// they may have been emptied meanwhile.
+    @Nullable IndexedObjects indexed() {
+        return indexed;
+    }
+
+    long floor() {
+        return floor;
+    }
+
+    /// Releases the objects, and goes on at a revision with an index.
+    ///
+    /// @param current at least that revision, and not older than the start of the gateway
+    /// @param wereReadable whether the index has had no unreadable value
+    void resetTo(IndexedObjects large, long revision, long current, boolean wereReadable) {
+        lock.lock();
+        try (CachedObjects.Replacement none = objects.replacement()) {
+            floor = current;
+            indexed = large;
+            if (!wereReadable) {
+                watches.restartAt(revision);
+            }
+            reset(revision, none::commit);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     /// Replaces the objects by those of a new list. Open watches read the changes that the cache
     /// has missed from the store. They end with 410 where those changes would not lead to the list:
     /// if the store went back in time, or values are or were unreadable.
     void reset(long revision, Runnable replaceObjects) {
         // Only progress tells a watch that it has reached a revision without a change.
-        boolean follows = revision() > 0 && revision >= revision() && below.supportsProgress();
+        boolean follows =
+                revision == revision() || (revision > revision() && below.supportsProgress());
+        boolean first = revision() == 0;
         lock.lock();
         try {
             boolean wasReadable = unreadable().isEmpty();
             history.countReplaced(objects.bytes());
             replaceObjects.run();
-            if (follows && wasReadable && unreadable().isEmpty()) {
+            if (first && follows && lostRevision == 0) {
+                watches.beginAt(revision);
+            } else if (!first && follows && wasReadable && unreadable().isEmpty()) {
                 watches.skipTo(revision);
             } else {
                 watches.restartAt(revision);
@@ -106,15 +168,30 @@ final class WatchCache {
                     changes.add(change);
                 }
             }
-            if (!changes.isEmpty()) {
-                watches.publish(List.copyOf(changes), memory.nanoTime());
-                history.shrinkTo(historyLimit);
-                advanced.signalAll();
-            }
+            offer(changes);
         } finally {
             lock.unlock();
         }
         memory.trim();
+    }
+
+    /// Offers the changes of a revision to the watches, after the index has got them.
+    void publish(List<ObjectChange> changes) {
+        lock.lock();
+        try {
+            offer(changes);
+        } finally {
+            lock.unlock();
+        }
+        memory.trim();
+    }
+
+    private void offer(List<ObjectChange> changes) {
+        if (!changes.isEmpty()) {
+            watches.publish(List.copyOf(changes), memory.nanoTime());
+            history.shrinkTo(historyLimit);
+            advanced.signalAll();
+        }
     }
 
     /// Reads under the lock, at one revision.
@@ -193,7 +270,7 @@ final class WatchCache {
         long position;
         lock.lock();
         try {
-            selected = objects.select(selection, revision());
+            selected = objects.select(selection);
             at = revision();
             position = history.position();
         } finally {
@@ -202,8 +279,7 @@ final class WatchCache {
         return new Snapshot(at, position, selected.get());
     }
 
-    /// Opens a watch for changes after a revision. As in kube-apiserver, it fails with 410 if that
-    /// is before the first list of the cache. So it does for a revision that the store has lost.
+    /// Opens a watch for changes after a revision. It fails with 410 if the store has lost that.
     ObjectWatch watchAfter(WatchQuery query, long after) {
         if (after <= lostRevision && after > revision() && after > below.currentRevision()) {
             throw new ApiException(WatchSignal.Failed.OTHER_PAST);
@@ -213,7 +289,7 @@ final class WatchCache {
 
     /// Opens a watch for changes from now on.
     ObjectWatch watchNow(WatchQuery query) {
-        return read(revision -> watches.open(query, List.of(), revision));
+        return read(revision -> watches.open(query, List.of(), Math.max(revision, floor)));
     }
 
     /// Opens a watch that begins with a list read from the store, which may be ahead of the cache.
@@ -222,9 +298,15 @@ final class WatchCache {
                 query, new Snapshot(page.resourceVersion(), OpenSnapshots.UNSHARED, page.items()));
     }
 
-    /// Opens a watch that begins with the current state.
-    ObjectWatch watchWithState(WatchQuery query) {
-        return watch(query, snapshot(query.stateSelection()));
+    /// Opens a watch that begins with the current state. Empty if the type is large.
+    Optional<ObjectWatch> watchWithState(WatchQuery query) {
+        Snapshot state = snapshot(query.stateSelection());
+        return indexed == null ? Optional.of(watch(query, state)) : Optional.empty();
+    }
+
+    /// Opens a watch that reads the state at a revision in pages.
+    ObjectWatch watchWithPages(WatchQuery query, long at) {
+        return read(_ -> watches.open(query, null, at));
     }
 
     private ObjectWatch watch(WatchQuery query, Snapshot state) {

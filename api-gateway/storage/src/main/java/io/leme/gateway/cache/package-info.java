@@ -12,9 +12,9 @@
 /// store ends, it lists the type again; open watches go on, unless what they have missed is
 /// compacted.
 ///
-/// When memory is short, objects become stubs: see [io.leme.gateway.cache.objects]. Gets and
-/// watches never return one. The items of a list may read their texts when they are used, so a list
-/// is not for event loops.
+/// Only configuration and small types have their objects on the heap. A **large** type has the same
+/// history and watches, but is read from the store with the help of [io.leme.gateway.cache.index].
+/// So gets and lists are not for event loops.
 ///
 /// A value that can't be read is cached as a placeholder, so that it fails only the requests that
 /// may need it: see [io.leme.gateway.storage.OnUnreadable].

@@ -96,16 +96,41 @@ public interface ObjectStore {
         return watch(WatchQuery.everythingAfter(revision));
     }
 
-    /// Opens a watch that returns objects in their stored version, without conversion.
-    default ObjectWatch watchStored(WatchQuery query) {
-        return watch(query);
-    }
-
     /// Opens a feed of the changes after a revision, for watches that have fallen behind a cache.
     ///
     /// @throws io.leme.machinery.meta.status.ApiException Expired if this store has no history
     default ChangeFeed changesAfter(long revision) {
         throw ApiErrors.expired("no changes are kept after revision " + revision);
+    }
+
+    /// Reads the first page of a list, and the others when they are needed.
+    default PagedList listInPages(SelectionPredicate selection, ReadVersion version) {
+        var query = new ListQuery(selection, version, ListQuery.ANY_PAGE_SIZE, "");
+        return new PagedList(list(query), token -> list(query.from(token)));
+    }
+
+    /// The length of the JSON of all objects of a namespace.
+    default long bytesIn(String namespace, ReadVersion version) {
+        return listInPages(
+                        SelectionPredicate.namespace(namespace).with(OnUnreadable.REPORT), version)
+                .stream()
+                .mapToLong(ApiObject::jsonLength)
+                .sum();
+    }
+
+    /// False only if a cache knows, without asking the store, that no object has a reference.
+    default boolean mayHave(ObjectReference reference) {
+        return true;
+    }
+
+    /// The same objects in the version in which they are stored.
+    default ObjectStore unconverted() {
+        return this;
+    }
+
+    /// Only a store without a cache has one.
+    default IndexSource indexSource() {
+        throw new UnsupportedOperationException("this store can't be indexed");
     }
 
     /// Whether requested bookmarks are reliable: see [ObjectWatch#requestProgress()].

@@ -48,4 +48,10 @@ public interface ObjectWatch extends AutoCloseable {
     default boolean isConnected() {
         return true;
     }
+
+    /// Identifies the history of the store that a watch of the store itself has followed; empty if
+    /// that is not known.
+    default String lineage() {
+        return "";
+    }
 }

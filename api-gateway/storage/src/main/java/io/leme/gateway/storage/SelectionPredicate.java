@@ -19,32 +19,44 @@ import java.util.function.UnaryOperator;
 /// @param onUnreadable treatment of values that can't be read
 /// @param reading gives the form of a stored object whose fields are selected. It waits for nothing
 ///   but the text of the object.
+/// @param reference that the objects must have
 public record SelectionPredicate(
         String namespace,
         Optional<String> name,
         LabelSelector labels,
         FieldSelector fields,
         OnUnreadable onUnreadable,
-        UnaryOperator<ApiObject> reading) {
+        UnaryOperator<ApiObject> reading,
+        Optional<ObjectReference> reference) {
     private static final UnaryOperator<ApiObject> AS_STORED = UnaryOperator.identity();
 
     public static final SelectionPredicate EVERYTHING = namespace("");
 
+    /// No namespace has this name.
+    public static final SelectionPredicate NOTHING = namespace("-");
+
     /// Selects for a client. An unreadable value fails its list, so that it misses no object.
     public SelectionPredicate(
             String namespace, Optional<String> name, LabelSelector labels, FieldSelector fields) {
-        this(namespace, name, labels, fields, OnUnreadable.FAIL, AS_STORED);
+        this(namespace, name, labels, fields, OnUnreadable.FAIL, AS_STORED, Optional.empty());
     }
 
     public SelectionPredicate with(OnUnreadable treatment) {
-        return new SelectionPredicate(namespace, name, labels, fields, treatment, reading);
+        return new SelectionPredicate(
+                namespace, name, labels, fields, treatment, reading, reference);
+    }
+
+    public SelectionPredicate with(ObjectReference required) {
+        return new SelectionPredicate(
+                namespace, name, labels, fields, onUnreadable, reading, Optional.of(required));
     }
 
     /// Selects by the fields of another form of the objects, which has the same metadata.
     public SelectionPredicate withReading(UnaryOperator<ApiObject> other) {
         return fields.requirements().stream().allMatch(SelectionPredicate::isOfKey)
                 ? this
-                : new SelectionPredicate(namespace, name, labels, fields, onUnreadable, other);
+                : new SelectionPredicate(
+                        namespace, name, labels, fields, onUnreadable, other, reference);
     }
 
     public boolean hasReading() {
@@ -64,7 +76,8 @@ public record SelectionPredicate(
                 labels.isEverything() ? labels : LabelSelector.EVERYTHING,
                 ofKey,
                 onUnreadable,
-                AS_STORED);
+                AS_STORED,
+                reference);
     }
 
     private static boolean isOfKey(FieldRequirement requirement) {
@@ -104,7 +117,10 @@ public record SelectionPredicate(
 
     /// Whether the selection contains every object of its namespace (or of the type).
     public boolean isWholeScope() {
-        return name.isEmpty() && labels.isEverything() && fields.isEverything();
+        return name.isEmpty()
+                && labels.isEverything()
+                && fields.isEverything()
+                && reference.isEmpty();
     }
 
     /// @param fieldText field reader of the type
@@ -117,6 +133,7 @@ public record SelectionPredicate(
             return mayMatch(object.name());
         }
         return labels.matches(object::label)
-                && fields.matches(field -> reading.apply(object).field(field, fieldText));
+                && fields.matches(field -> reading.apply(object).field(field, fieldText))
+                && (reference.isEmpty() || ObjectReference.of(object).contains(reference.get()));
     }
 }

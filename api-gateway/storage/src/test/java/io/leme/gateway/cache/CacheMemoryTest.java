@@ -87,7 +87,7 @@ class CacheMemoryTest {
     @Test
     void readersLetGoOfAStateThatWasReplacedLongAgo() {
         write(busy, 20, 1);
-        var watch = (CursorWatch) busy.watchWithState(ALL);
+        var watch = (CursorWatch) busy.watchWithState(ALL).orElseThrow();
         var disconnected = new AtomicBoolean();
         WatchCache.Snapshot list = busy.snapshot(SelectionPredicate.EVERYTHING);
         busy.snapshots()

@@ -18,7 +18,6 @@ import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
@@ -36,9 +35,14 @@ class CachedObjectStoreTest extends ObjectStoreContract {
             new CachedObjectStores(
                     keys::objectStore,
                     settings(PATIENT),
+                    indexes(),
                     new MemoryBudget(12 << 20, System::nanoTime),
                     System::nanoTime);
     private final ObjectStore store = stores.open(TYPE);
+
+    IndexSettings indexes() {
+        return IndexSettings.IN_MEMORY;
+    }
 
     @AfterEach
     void close() {
@@ -143,7 +147,8 @@ class CachedObjectStoreTest extends ObjectStoreContract {
         for (int i = 0; i < 20; i++) {
             paint("default", "a", "red" + i);
         }
-        store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
+        assertThat(stores.awaitDelivered(keys.revision(), PATIENT)).isTrue();
+
         try (ObjectWatch watch =
                 watchAfter(first.resourceVersion() + 5, SelectionPredicate.EVERYTHING)) {
             assertThat(next(watch)).isEqualTo("MODIFIED default/a red5");
@@ -207,24 +212,23 @@ class CachedObjectStoreTest extends ObjectStoreContract {
     }
 
     @Test
-    void aWatchFromBeforeTheFirstListFailsAsInKubeApiserver() throws InterruptedException {
+    void aWatchResumesFromBeforeTheStartOfTheCache() throws InterruptedException {
         long first = create("default", "a", "red").resourceVersion();
-        long last = create("default", "b", "red").resourceVersion();
+        create("default", "b", "red");
         var query =
                 new WatchQuery(
                         SelectionPredicate.EVERYTHING,
                         new WatchQuery.Start.After(first),
                         false,
                         PATIENT);
-
         try (CachedObjectStores later = hastyStores()) {
             ObjectStore restarted = later.open(TYPE);
             eventually(later::isReady);
+            ObjectWatch watch = restarted.watch(query);
+            paint("default", "a", "blue");
 
-            assertThat(restarted.watch(query).next())
-                    .isEqualTo(
-                            new WatchSignal.Failed(
-                                    ApiErrors.tooOldResourceVersion(first, last).status()));
+            assertThat(next(watch)).isEqualTo("ADDED default/b red");
+            assertThat(next(watch)).isEqualTo("MODIFIED default/a blue");
         }
     }
 
@@ -258,6 +262,7 @@ class CachedObjectStoreTest extends ObjectStoreContract {
         return new CachedObjectStores(
                 keys::objectStore,
                 settings(HASTY),
+                indexes(),
                 new MemoryBudget(12 << 20, System::nanoTime),
                 System::nanoTime);
     }

@@ -110,7 +110,7 @@ final class WatchCacheInterleavingTest {
         }
 
         Cached watchWithState() {
-            return read(cache.watchWithState(query));
+            return read(cache.watchWithState(query).orElseThrow());
         }
 
         private Cached read(ObjectWatch opened) {

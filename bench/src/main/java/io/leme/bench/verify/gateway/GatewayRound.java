@@ -14,6 +14,7 @@ import io.leme.bench.verify.recording.RecordedHistory;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.bench.verify.store.HistoryChecks;
 import io.leme.common.lifecycle.Closer;
+import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.testbed.cluster.LocalCluster;
@@ -39,9 +40,10 @@ import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/// A round on two gateways and three members. The second gateway lags throughout. At the end, the
-/// store is restored under both.
+/// A round on two gateways and three members. The second gateway lags throughout, and reads all
+/// kinds through its index. At the end, the store is restored under both.
 ///
 /// @param javaOptions of all servers
 public record GatewayRound(
@@ -82,10 +84,28 @@ public record GatewayRound(
         Path second = directory.resolve("g2");
         var g1 = closer.add(FaultyGateway.start(first, members, javaOptions, flags));
         g1.copyKeysTo(second);
-        var g2 = closer.add(FaultyGateway.start(second, members, javaOptions, flags));
+        List<String> indexed =
+                Stream.concat(flags.stream(), Stream.of("--watch-cache=false")).toList();
+        var g2 = closer.add(FaultyGateway.start(second, members, javaOptions, indexed));
         g1.server().awaitReady();
         g2.server().awaitReady();
+        if (gatewayFaults.contains(GatewayFaultKind.FOREIGN_INDEX)) {
+            makeForeignIndex(g1.server().beside(".foreign"), indexed);
+            DataDirectory.copy(g1.server().beside(".foreign"), g2.server().beside(".foreign"));
+        }
         return List.of(g1, g2);
+    }
+
+    /// Runs a gateway of another cluster until it has indexed the objects that every cluster has.
+    private void makeForeignIndex(Path home, List<String> flags)
+            throws IOException, InterruptedException {
+        Path directory = Files.createDirectory(home.resolveSibling("other-cluster"));
+        try (var other =
+                        LocalCluster.start(
+                                ServerProgram.leme(javaOptions), 1, directory, Network.FAULTY);
+                var gateway = FaultyGateway.start(home, other.clientUrls(), javaOptions, flags)) {
+            gateway.server().awaitReady();
+        }
     }
 
     /// @return the title of the report, with the amount of data that the checks covered

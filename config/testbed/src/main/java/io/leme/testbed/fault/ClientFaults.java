@@ -1,5 +1,7 @@
 package io.leme.testbed.fault;
 
+import io.leme.common.file.DurableFiles;
+import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LocalServer;
@@ -19,6 +21,8 @@ public final class ClientFaults {
 
     /// Longer than the pause between two recalculations of a quota.
     private static final int MAX_GATEWAY_DELAY_MILLIS = 300;
+
+    private static final String INDEX = "index";
 
     private ClientFaults() {}
 
@@ -101,7 +105,30 @@ public final class ClientFaults {
                                     links.all(),
                                     () -> Duration.ofMillis(millis));
                     case CONNECTION_RESET -> FaultCatalogue.reset(server, links::closeConnections);
+                    case DAMAGED_INDEX ->
+                            claiming(
+                                    server,
+                                    whileDown(
+                                            server,
+                                            () ->
+                                                    FileDamage.flipAnyBitIn(
+                                                            server.file(INDEX), random)));
+                    case DELETED_INDEX ->
+                            claiming(server, FaultCatalogue.deleteUnder(server, INDEX));
+                    case FULL_INDEX -> FaultCatalogue.forbidGrowth(server);
+                    case FOREIGN_INDEX ->
+                            claiming(server, whileDown(server, () -> takeForeignIndex(server)));
                 });
+    }
+
+    private static AppliedFault whileDown(LocalServer victim, AppliedFault.Step step) {
+        victim.kill();
+        return AppliedFault.of(victim, step).followedBy(victim::start);
+    }
+
+    private static void takeForeignIndex(LocalServer gateway) throws IOException {
+        DurableFiles.deleteTree(gateway.file(INDEX));
+        DataDirectory.copy(gateway.beside(".foreign").resolve(INDEX), gateway.file(INDEX));
     }
 
     private static AppliedFault claiming(LocalServer victim, AppliedFault fault) {

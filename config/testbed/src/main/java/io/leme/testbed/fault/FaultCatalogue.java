@@ -5,6 +5,8 @@ import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.LocalServer;
 import io.leme.testbed.cluster.ProcFiles;
+import io.leme.testbed.cluster.ServerProcess;
+import io.leme.testbed.cluster.SystemCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -110,6 +112,26 @@ public final class FaultCatalogue {
                     }
                 })
                 .shownBy(() -> NO_SPACE.matcher(victim.process().logText()).find(logged));
+    }
+
+    /// Every write to a file fails, as on a full disk, which needs no disk of the victim's own.
+    public static AppliedFault forbidGrowth(LocalServer victim) throws IOException {
+        String process = "--pid=" + victim.pid();
+        SystemCommand.run("prlimit", process, "--fsize=0:");
+        ServerProcess limited = victim.process();
+        return AppliedFault.of(
+                victim,
+                () -> {
+                    if (limited.isAlive()) {
+                        SystemCommand.run("prlimit", process, "--fsize=unlimited:");
+                    }
+                });
+    }
+
+    /// Deletes a folder of the running victim. The remedy kills it and starts it again.
+    public static AppliedFault deleteUnder(LocalServer victim, String folder) throws IOException {
+        SystemCommand.run("rm", "-rf", victim.file(folder).toString());
+        return AppliedFault.of(victim, victim::kill).followedBy(victim::start);
     }
 
     /// The process ends only with the remedy, so that the cut can fall into a sync, and several

@@ -13,7 +13,15 @@ public enum GatewayFaultKind {
     /// From one member.
     PARTIAL_CUT,
     DELAY,
-    CONNECTION_RESET;
+    CONNECTION_RESET,
+    /// A bit of the index flips while the gateway is down.
+    DAMAGED_INDEX,
+    /// The folder of the index is deleted while the gateway runs.
+    DELETED_INDEX,
+    /// No file can grow.
+    FULL_INDEX,
+    /// The gateway starts on the index of another cluster, which is in `HOME.foreign`.
+    FOREIGN_INDEX;
 
     /// The name on the command line.
     @Override

@@ -6,14 +6,11 @@ import io.leme.gateway.authz.Rule;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.selector.FieldRequirement;
+import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
-import java.util.function.Supplier;
 
 /// Decides about one action of a kubelet. The reasons are those of kube-apiserver.
-///
-/// @param graph asked for only by decisions that depend on it
-record KubeletAction(
-        String node, Action.OnResource action, Supplier<NodeGraph> graph, Features features) {
+record KubeletAction(String node, Action.OnResource action, NodeGraph graph, Features features) {
     private static final Decision ALLOWED = new Decision.Allowed("");
     private static final String READ = "get,list,watch";
 
@@ -181,9 +178,12 @@ record KubeletAction(
             return refused("No Object name found");
         }
         var object = new NodeGraph.Vertex(action.resource(), action.namespace(), action.name());
-        return graph.get().uses(node, object)
-                ? ALLOWED
-                : refused("no relationship found between node '" + node + "' and this object");
+        String none = "no relationship found between node '" + node + "' and this object";
+        try {
+            return graph.uses(node, object) ? ALLOWED : refused(none);
+        } catch (ApiException unknown) {
+            return refused(none + " so far: " + unknown.status().message());
+        }
     }
 
     private boolean selectsNode() {

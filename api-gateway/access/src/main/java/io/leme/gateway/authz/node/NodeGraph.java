@@ -1,27 +1,48 @@
 package io.leme.gateway.authz.node;
 
-import java.lang.ref.WeakReference;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.ObjectReference;
+import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.selector.FieldRequirement;
+import io.leme.machinery.meta.selector.FieldSelector;
+import io.leme.machinery.meta.selector.LabelSelector;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
-/// Which nodes use which objects. Edges are counted, because several pods of a node can use the
-/// same object.
+/// Which nodes use which objects. It keeps no edges, and finds them for each decision among the
+/// cached or indexed pods of the node.
 ///
-/// Threads: any. Readers take no lock.
-final class NodeGraph {
+/// Threads: any, but no event loop.
+record NodeGraph(ResourceCatalog catalog) {
     static final String NODES = "nodes";
 
-    private final Map<Vertex, Use> bySource = new ConcurrentHashMap<>();
-    private final Map<Vertex, Map<Vertex, Integer>> toNodes = new ConcurrentHashMap<>();
-    private final Map<Vertex, Map<Vertex, Integer>> toClaims = new ConcurrentHashMap<>();
+    private static final String PODS = "pods";
+    private static final String CLAIMS = "persistentvolumeclaims";
+    private static final String VOLUMES = "persistentvolumes";
+    private static final ReadVersion CACHED = new ReadVersion.Any();
 
-    /// The pods of a node share their user, and those of an owner what they use.
-    private final Map<Vertex, WeakReference<Vertex>> sharedUsers = new WeakHashMap<>();
-
-    private final Map<Set<Vertex>, WeakReference<Set<Vertex>>> sharedUsed = new WeakHashMap<>();
+    /// The API groups of the kinds whose objects name their node.
+    private static final Map<String, String> ASSIGNED =
+            Map.of(
+                    PODS,
+                    "",
+                    "volumeattachments",
+                    "storage.k8s.io",
+                    "resourceslices",
+                    "resource.k8s.io",
+                    "podcertificaterequests",
+                    "certificates.k8s.io");
 
     /// An object, which need not exist.
     record Vertex(String resource, String namespace, String name) {
@@ -40,60 +61,64 @@ final class NodeGraph {
         }
     }
 
-    /// Replaces the edges that follow from an object. New ones are added first, so that readers
-    /// never miss one that stays.
-    synchronized void set(Vertex source, Optional<Use> use) {
-        Use before = bySource.get(source);
-        if (use.equals(Optional.ofNullable(before))) {
-            return;
-        }
-        if (use.isPresent()) {
-            var shared =
-                    new Use(
-                            shared(sharedUsers, use.get().user()),
-                            shared(sharedUsed, use.get().named()));
-            count(shared, 1);
-            bySource.put(source, shared);
-        } else {
-            bySource.remove(source);
-        }
-        if (before != null) {
-            count(before, -1);
-        }
-    }
-
-    private static <T> T shared(Map<T, WeakReference<T>> known, T value) {
-        WeakReference<T> weak = known.get(value);
-        T equal = weak == null ? null : weak.get();
-        if (equal == null) {
-            known.put(value, new WeakReference<>(value));
-        }
-        return equal == null ? value : equal;
-    }
-
-    private void count(Use use, int change) {
-        var index = use.user().resource().equals(NODES) ? toNodes : toClaims;
-        for (Vertex named : use.named()) {
-            Map<Vertex, Integer> users =
-                    index.computeIfAbsent(named, _ -> new ConcurrentHashMap<>(1));
-            users.merge(use.user(), change, Integer::sum);
-            users.remove(use.user(), 0);
-            if (users.isEmpty()) {
-                index.remove(named);
-            }
-        }
-    }
-
     /// Whether the node uses the object, directly or through a claim.
+    ///
+    /// @throws ApiException if that can't be told now
     boolean uses(String node, Vertex object) {
-        Use own = bySource.get(object);
-        return (own != null && isOrIsUsedBy(node, own.user()))
-                || toNodes.getOrDefault(object, Map.of()).containsKey(Vertex.node(node))
-                || toClaims.getOrDefault(object, Map.of()).keySet().stream()
-                        .anyMatch(claim -> uses(node, claim));
+        String group = ASSIGNED.get(object.resource());
+        if (group != null) {
+            return find(group, object)
+                    .flatMap(NodeEdges::ofAssigned)
+                    .filter(use -> use.user().name().equals(node))
+                    .isPresent();
+        }
+        if (object.resource().equals(VOLUMES)) {
+            return find("", object)
+                    .flatMap(NodeEdges::ofPersistentVolume)
+                    .filter(use -> uses(node, use.user()))
+                    .isPresent();
+        }
+        return (!object.namespace().isEmpty()
+                        && namedByPods(node, object.namespace()).anyMatch(object::equals))
+                || (object.resource().equals("secrets") && isSecretOfVolume(node, object));
     }
 
-    private boolean isOrIsUsedBy(String node, Vertex user) {
-        return user.resource().equals(NODES) ? user.name().equals(node) : uses(node, user);
+    private boolean isSecretOfVolume(String node, Vertex secret) {
+        return namedByPods(node, "")
+                .filter(each -> each.resource().equals(CLAIMS))
+                .distinct()
+                .map(claim -> ObjectReference.claim(claim.namespace(), claim.name()))
+                .flatMap(claim -> list(VOLUMES, SelectionPredicate.EVERYTHING.with(claim)))
+                .flatMap(volume -> NodeEdges.ofPersistentVolume(volume.view()).stream())
+                .anyMatch(use -> use.named().contains(secret));
+    }
+
+    /// @param namespace empty for all
+    private Stream<Vertex> namedByPods(String node, String namespace) {
+        var onNode = new FieldSelector(List.of(new FieldRequirement("spec.nodeName", true, node)));
+        return list(
+                        PODS,
+                        new SelectionPredicate(
+                                namespace, Optional.empty(), LabelSelector.EVERYTHING, onNode))
+                .flatMap(pod -> NodeEdges.ofPod(pod.name().namespace(), pod.view()).stream())
+                .flatMap(use -> use.named().stream());
+    }
+
+    private Optional<JsonNode> find(String group, Vertex object) {
+        var name = new NamespacedName(object.namespace(), object.name());
+        return store(group, object.resource())
+                .flatMap(each -> each.get(name, CACHED))
+                .map(ApiObject::view);
+    }
+
+    private Stream<ApiObject> list(String resource, SelectionPredicate selection) {
+        return store("", resource).stream()
+                .flatMap(each ->
+                        each.listInPages(selection.with(OnUnreadable.SKIP), CACHED).stream());
+    }
+
+    /// A kind that is not served has no objects.
+    private Optional<ObjectStore> store(String group, String resource) {
+        return catalog.find(new GroupVersionResource(group, "v1", resource)).map(Resource::stored);
     }
 }

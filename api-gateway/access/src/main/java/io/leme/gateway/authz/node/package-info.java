@@ -3,8 +3,6 @@
 /// The **graph** has an edge from each object to the node that uses it, and from volumes and their
 /// secrets to their claims. Invariants: the mode never denies. Mirror pods, which kubelets create
 /// themselves, give access to nothing. What kubelets write is limited by `admission.node`.
-///
-/// The graph is read only if the mode is chosen and kubelets need it.
 @NullMarked
 package io.leme.gateway.authz.node;
 

@@ -26,6 +26,7 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -39,7 +40,7 @@ import java.util.stream.Stream;
 /// that key was not written after its charge.
 ///
 /// New objects of all kinds are charged, services, claims and resized pods whose usage grows, and
-/// pods that enter the scope `Terminating`.
+/// pods that enter the scope `Terminating`. Any object that grows is charged for [ObjectBytes].
 public final class ResourceQuotaAdmission implements AdmissionPlugin {
     public static final GroupVersionResource QUOTAS =
             new GroupVersionResource("", "v1", "resourcequotas");
@@ -77,23 +78,36 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     public List<WriteGuard> reserve(AdmissionRequest request) {
         GroupResource resource = request.resource().groupResource();
         ObjectNode object = request.object();
-        if (object == null || !isCounted(request)) {
+        if (object == null || !mayCount(request)) {
             return List.of();
         }
         List<ObjectNode> all = objects.all(QUOTAS, request.namespace());
-        List<ObjectNode> quotas =
-                all.stream()
-                        .filter(quota -> QuotaScope.matches(quota.path("spec"), resource, object))
-                        .sorted(Comparator.comparing(ResourceQuotaAdmission::name))
-                        .toList();
-        if (!limits.isEmpty() && grows(request, object, quotas)) {
+        Predicate<ObjectNode> applies =
+                quota ->
+                        isCounted(request)
+                                && QuotaScope.matches(quota.path("spec"), resource, object);
+        if (!limits.isEmpty()
+                && isCounted(request)
+                && grows(request, object, all.stream().filter(applies).toList())) {
             limits.requireQuotas(request, object, ResourceUsage.of(resource, object, objects), all);
         }
         List<Long> charges = new ArrayList<>();
         try {
-            for (ObjectNode quota : quotas) {
-                charge(request, object, quota, growth(request, object, quota))
-                        .ifPresent(charges::add);
+            for (ObjectNode quota :
+                    all.stream()
+                            .sorted(Comparator.comparing(ResourceQuotaAdmission::name))
+                            .toList()) {
+                Map<String, BigDecimal> wanted = new TreeMap<>();
+                if (applies.test(quota)) {
+                    wanted.putAll(growth(request, object, quota));
+                    requireSpecifiedResources(request, object, quota);
+                }
+                if (limited(quota).contains(ObjectBytes.NAME)) {
+                    wanted.put(
+                            ObjectBytes.NAME,
+                            BigDecimal.valueOf(ObjectBytes.growth(request, object)));
+                }
+                charge(request, quota, wanted).ifPresent(charges::add);
             }
         } catch (ApiException refused) {
             if (!charges.isEmpty()) {
@@ -132,11 +146,17 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     @Override
     public void writeAbandoned(AdmissionRequest request) {
-        if (isCounted(request) && !request.dryRun()) {
+        if (mayCount(request) && !request.dryRun()) {
             recount.accept(request.namespace());
         }
     }
 
+    private static boolean mayCount(AdmissionRequest request) {
+        return !request.namespace().isEmpty()
+                && !EVENTS.contains(request.resource().groupResource());
+    }
+
+    /// Whether a request may use more of a resource that Kubernetes has.
     private static boolean isCounted(AdmissionRequest request) {
         GroupResource resource = request.resource().groupResource();
         boolean written =
@@ -144,9 +164,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                         && (request.operation() == AdmissionRequest.Operation.CREATE
                                 || CHARGED_ON_UPDATE.contains(resource)
                                 || setsDeadline(request));
-        return !request.namespace().isEmpty()
-                && !EVENTS.contains(resource)
-                && (written || PodAdmission.isResize(request));
+        return written || PodAdmission.isResize(request);
     }
 
     private static boolean setsDeadline(AdmissionRequest request) {
@@ -168,11 +186,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     /// @return the revision of the charge; empty if nothing was written
     private OptionalLong charge(
-            AdmissionRequest request,
-            ObjectNode object,
-            ObjectNode quota,
-            Map<String, BigDecimal> wanted) {
-        requireSpecifiedResources(request, object, quota);
+            AdmissionRequest request, ObjectNode quota, Map<String, BigDecimal> wanted) {
         if (limited(quota).stream().allMatch(name -> isZero(wanted, name))) {
             return OptionalLong.empty();
         }

@@ -28,10 +28,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +45,7 @@ import org.slf4j.LoggerFactory;
 /// reads. A write conflict therefore returns the newer state without a second round trip.
 public final class EtcdKeySpace implements KeySpace {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdKeySpace.class);
+    private static final Duration LINEAGE_WAIT = Duration.ofSeconds(5);
 
     private final LemeClient client;
     private final OutageLog outages;
@@ -99,6 +103,36 @@ public final class EtcdKeySpace implements KeySpace {
         KeyRange keys = KeyRange.between(ByteSequence.utf8(from), ByteSequence.utf8(to));
         RangeOptions options = RangeOptions.standard().withLimit(limit).withRevision(revision);
         return found(call(() -> client.kv().range(keys, options)));
+    }
+
+    @Override
+    public List<Entry> readAll(List<String> keys, long revision) {
+        RangeOptions options = RangeOptions.standard().withRevision(revision);
+        Operation[] gets =
+                keys.stream()
+                        .map(key ->
+                                Operation.range(KeyRange.single(ByteSequence.utf8(key)), options))
+                        .toArray(Operation[]::new);
+        TxnResult result = call(() -> client.kv().txn(Txn.of(gets)));
+        return IntStream.range(0, gets.length)
+                .mapToObj(result::range)
+                .flatMap(each -> each.first().stream())
+                .map(EtcdKeySpace::entry)
+                .toList();
+    }
+
+    @Override
+    public boolean continues(String prefix, String lineage, long revision) {
+        KeyRange key = KeyRange.single(ByteSequence.utf8(prefix));
+        try {
+            return client.watches()
+                    .continues(key, lineage, revision)
+                    .orTimeout(LINEAGE_WAIT.toNanos(), TimeUnit.NANOSECONDS)
+                    .join();
+        } catch (CompletionException failure) {
+            throw new StorageFailure(
+                    StorageFailure.Kind.UNAVAILABLE, "the store has not sent its lineage", failure);
+        }
     }
 
     @Override
@@ -269,6 +303,11 @@ public final class EtcdKeySpace implements KeySpace {
         @Override
         public boolean isConnected() {
             return connected.get();
+        }
+
+        @Override
+        public String lineage() {
+            return watcher.lineage();
         }
 
         @Override

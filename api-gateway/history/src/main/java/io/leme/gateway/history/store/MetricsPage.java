@@ -12,6 +12,7 @@ public record MetricsPage(String text) {
     public static final MetricsPage NONE = new MetricsPage("");
     public static final int MAX_BYTES = 32 << 20;
     public static final String EXPIRIES = "leme_certificate_expiry_timestamp_seconds";
+    public static final String INDEXED = "leme_index_progress_ratio";
 
     private static final String NUMBER = "(\\d+(?:\\.\\d+)?(?:[eE][+-]?\\d+)?)";
 

@@ -24,6 +24,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -148,7 +149,27 @@ public final class StoreResource implements Resource {
                             : "the store did not report its load: " + failure.text());
         }
         top.addGateway(visible.of(store.meter().read(options.grouping()), prefix));
+        if (prefix.equals(TopRequestOptions.key(sources.root()))) {
+            top.addNamespaces(namespaceBytes(store, new HistoryCaller(request)));
+        }
         return top.json();
+    }
+
+    /// Sums the resources of a store that the caller may list in all namespaces.
+    private Map<String, Long> namespaceBytes(ServedStore store, HistoryCaller caller) {
+        Map<String, Long> sums = new HashMap<>();
+        sources.usage()
+                .get()
+                .forEach((resource, usage) -> {
+                    if (!usage.isEmpty()
+                            && store.holds().test(resource)
+                            && caller.mayList(resource, "")) {
+                        usage.forEach(
+                                (namespace, bytes) -> sums.merge(namespace, bytes, Long::sum));
+                    }
+                });
+        sums.remove("");
+        return sums;
     }
 
     /// Keeps a reading of the counters if one is due. Requests call this, so that an idle gateway

@@ -17,6 +17,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.HexFormat;
+import java.util.Map;
 
 /// Writes an object of the kind `Top`.
 public final class TopDocument {
@@ -49,6 +50,19 @@ public final class TopDocument {
     void addGateway(Traffic traffic) {
         addPeriod(traffic);
         addReading(traffic, top.putObject("gateway"));
+    }
+
+    /// Adds the largest namespaces.
+    void addNamespaces(Map<String, Long> bytes) {
+        ArrayNode rows = top.putArray("namespaces");
+        bytes.entrySet().stream()
+                .sorted(
+                        Map.Entry.<String, Long>comparingByValue()
+                                .reversed()
+                                .thenComparing(Map.Entry::getKey))
+                .limit(limit.rows())
+                .forEach(each ->
+                        rows.addObject().put("name", each.getKey()).put("bytes", each.getValue()));
     }
 
     void warn(String text) {

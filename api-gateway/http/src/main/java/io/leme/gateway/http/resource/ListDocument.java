@@ -11,7 +11,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
+import java.util.Iterator;
 import java.util.Map;
 
 /// A list or a table, written as JSON or YAML one item at a time.
@@ -19,7 +19,7 @@ import java.util.Map;
 /// @param head the document without its last field
 /// @param field the name of that field, which has the items
 public record ListDocument(
-        ObjectNode head, String field, List<ApiObject> objects, ItemWriter items) {
+        ObjectNode head, String field, Iterable<ApiObject> objects, ItemWriter items) {
     /// Writes the compact JSON of the item that stands for an object.
     @FunctionalInterface
     public interface ItemWriter {
@@ -30,11 +30,11 @@ public record ListDocument(
         byte[] start = JsonText.compact(head);
         out.write(start, 0, start.length - 1);
         out.write((",\"" + field + "\":[").getBytes(StandardCharsets.US_ASCII));
-        for (int i = 0; i < objects.size(); i++) {
-            if (i > 0) {
+        for (Iterator<ApiObject> rest = objects.iterator(); rest.hasNext(); ) {
+            items.write(rest.next(), out);
+            if (rest.hasNext()) {
                 out.write(',');
             }
-            items.write(objects.get(i), out);
         }
         out.write(']');
         out.write('}');

@@ -21,7 +21,7 @@ final class ObjectListEncoder {
         return new ListDocument(
                 head(list, custom),
                 "items",
-                list.items(),
+                list.all(),
                 custom ? (object, out) -> out.write(object.json()) : without(itemHead(definition)));
     }
 

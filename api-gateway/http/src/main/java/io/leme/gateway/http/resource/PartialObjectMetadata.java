@@ -42,7 +42,7 @@ final class PartialObjectMetadata {
     static ListDocument document(ResourceList list, String version) {
         ObjectNode head = list(version).set("metadata", ObjectListEncoder.metadata(list));
         return new ListDocument(
-                head, "items", list.items(), (object, out) -> out.write(json(object, version)));
+                head, "items", list.all(), (object, out) -> out.write(json(object, version)));
     }
 
     /// @param version of `meta.k8s.io`

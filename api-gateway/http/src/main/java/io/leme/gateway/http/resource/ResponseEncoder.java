@@ -147,8 +147,7 @@ final class ResponseEncoder {
             case Representation.Metadata(String version) ->
                     PartialObjectMetadata.document(list, version);
             case Representation.Table(String version) ->
-                    table(call, version)
-                            .table(ObjectListEncoder.metadata(list), list.items(), items);
+                    table(call, version).table(ObjectListEncoder.metadata(list), list.all(), items);
         };
     }
 
@@ -269,7 +268,7 @@ final class ResponseEncoder {
                 BiFunction<ApiObject, IntSupplier, Integer> length) {
             var slice = new TimeSlice();
             long itemBytes = 0;
-            for (ApiObject object : list.items()) {
+            for (ApiObject object : list.all()) {
                 itemBytes += length.apply(object, () -> item.apply(object).length);
                 slice.check();
             }
@@ -277,7 +276,7 @@ final class ResponseEncoder {
                     writer.writeListHead(listKind, ObjectListEncoder.metadata(list), itemBytes);
             return out -> {
                 out.write(head);
-                for (ApiObject object : list.items()) {
+                for (ApiObject object : list.all()) {
                     out.write(cache.get(object, listKind, () -> item.apply(object)));
                 }
             };

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.StreamSupport;
 
 /// Converts objects to tables as printed by `kubectl get`: the columns of the kind, and a row for
 /// each object.
@@ -84,7 +85,7 @@ record TableConverter(
     /// The table of the given objects.
     ///
     /// @param metadata of the list, or the resource version of a single object
-    ListDocument table(ObjectNode metadata, List<ApiObject> objects, EncodingCache cache) {
+    ListDocument table(ObjectNode metadata, Iterable<ApiObject> objects, EncodingCache cache) {
         if (definition.kind().equals(STORAGE_CLASS)) {
             return storageClasses(metadata, objects);
         }
@@ -100,9 +101,11 @@ record TableConverter(
     }
 
     /// Of several classes that are annotated as the default, only the one in effect is shown so.
-    private ListDocument storageClasses(ObjectNode metadata, List<ApiObject> classes) {
+    private ListDocument storageClasses(ObjectNode metadata, Iterable<ApiObject> classes) {
         String effective =
-                DefaultClasses.defaultStorageClass(classes.stream().map(ApiObject::view))
+                DefaultClasses.defaultStorageClass(
+                                StreamSupport.stream(classes.spliterator(), false)
+                                        .map(ApiObject::view))
                         .orElse("");
         return new ListDocument(
                 envelope(metadata, true),

@@ -36,7 +36,7 @@ record VerbHandlers(RequestBodyDecoder bodies, ResponseEncoder responses) {
     Reply list(ResourceCall call) {
         NegotiatedMediaType negotiated = responses.accepted(call, ResponseKind.LIST);
         var options = ListOptions.forList(call.request().query());
-        var list = call.resource().list(call.namespace(), options);
+        var list = call.resource().listLazily(call.namespace(), options);
         return responses.list(call, negotiated, list);
     }
 

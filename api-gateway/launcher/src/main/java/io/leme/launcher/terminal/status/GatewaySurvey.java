@@ -173,7 +173,13 @@ final class GatewaySurvey {
 
     private CompletableFuture<GatewayHealth> health(String url, String machine) {
         var ready = get(url, "/readyz");
-        var metrics = get(url, "/metrics?name%5B%5D=" + MetricsPage.EXPIRIES);
+        var metrics =
+                get(
+                        url,
+                        "/metrics?name%5B%5D="
+                                + MetricsPage.EXPIRIES
+                                + "&name%5B%5D="
+                                + MetricsPage.INDEXED);
         return CompletableFuture.allOf(ready, metrics)
                 .handle((_, _) -> {
                     boolean isReady = body(ready).isPresent();
@@ -181,13 +187,17 @@ final class GatewaySurvey {
                             code(ready) == 0 && code(metrics) == 0
                                     ? GatewayState.UNREACHABLE
                                     : GatewayState.UNREADY;
+                    var page = new MetricsPage(body(metrics).orElse(""));
+                    Map<String, Double> indexing = page.byLabel(MetricsPage.INDEXED);
+                    indexing.values().removeIf(part -> part >= 1);
                     return new GatewayHealth(
                             url,
                             machine,
                             url.equals(api.server()),
                             isReady ? GatewayState.READY : otherwise,
                             isReady ? "" : failure(ready),
-                            new MetricsPage(body(metrics).orElse("")).firstExpiry());
+                            page.firstExpiry(),
+                            indexing);
                 });
     }
 

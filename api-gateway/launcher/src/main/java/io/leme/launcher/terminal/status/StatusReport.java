@@ -1,5 +1,6 @@
 package io.leme.launcher.terminal.status;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.leme.gateway.history.store.StoreHealth;
@@ -8,6 +9,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +36,15 @@ record StatusReport(
     /// @param machine the name of its member; empty if it has none
     /// @param selected whether it is the one that the kubeconfig names
     /// @param error why it is not ready
+    /// @param indexing the part that the index has, of each resource whose index is being built
     record GatewayHealth(
             String url,
             String machine,
             boolean selected,
             GatewayState state,
             String error,
-            @Nullable Expiry certificate) {}
+            @Nullable Expiry certificate,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Double> indexing) {}
 
     /// @param alert the name of the rule that fires for it; empty if a gateway of 0.5 has found it
     record Trouble(String problem, String remedy, String alert) {}

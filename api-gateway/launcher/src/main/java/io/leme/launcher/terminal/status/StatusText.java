@@ -58,7 +58,8 @@ record StatusText(Output out, Clock clock) {
             table(
                     List.of("GATEWAY", "STATE"),
                     report.gateways().stream()
-                            .map(each -> List.of(each.url(), each.state().word())));
+                            .map(each ->
+                                    List.of(each.url(), each.state().word() + indexing(each))));
         }
         FirstExpiry first = report.certificate();
         if (first != null) {
@@ -80,6 +81,14 @@ record StatusText(Output out, Clock clock) {
             // A line for each sentence keeps the commands whole.
             out.line("  " + Printable.of(each.remedy()).replace(". ", ".\n  "));
         }
+    }
+
+    private static String indexing(StatusReport.GatewayHealth gateway) {
+        return gateway.indexing().entrySet().stream()
+                .map(each ->
+                        ", indexing %s %d%%"
+                                .formatted(each.getKey(), (int) (100 * each.getValue())))
+                .collect(Collectors.joining());
     }
 
     private static List<String> row(MemberHealth member) {

@@ -130,6 +130,9 @@ public record TopFrame(
         if (top.has("gateway")) {
             addTraffic("GATEWAY", top.path("gateway"), sections);
         }
+        if (!top.path("namespaces").isEmpty()) {
+            sections.add(TopSection.namespaces(top.path("namespaces")));
+        }
         JsonNode space = top.path("space");
         if (space.isObject()) {
             sections.add(TopSection.space(spaceTitle(space), space));

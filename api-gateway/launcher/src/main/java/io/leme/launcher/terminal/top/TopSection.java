@@ -107,6 +107,26 @@ record TopSection(String title, Optional<Figures> total, List<Row> rows) {
                         .toList());
     }
 
+    /// The bytes of the objects of each namespace, which the server has sorted.
+    static TopSection namespaces(JsonNode rows) {
+        return new TopSection(
+                "LARGEST NAMESPACES",
+                Optional.empty(),
+                rows.valueStream()
+                        .map(row ->
+                                new Row(
+                                        new Figures(
+                                                "%26sB of objects "
+                                                        .formatted(
+                                                                TopCells.figure(
+                                                                        row.path("bytes")
+                                                                                .asDouble(),
+                                                                        true)),
+                                                0),
+                                        List.of(row.path("name").asText())))
+                        .toList());
+    }
+
     /// The server has sorted these rows.
     private static Figures size(JsonNode row) {
         return new Figures(

@@ -4,9 +4,7 @@ package io.leme.machinery.codec.compact;
 ///
 /// Threads: any.
 public interface IndirectText {
-    /// The text; not to be changed. Blocks unless [#isInMemory].
-    ///
-    /// @throws io.leme.machinery.meta.status.ApiException if it has to be fetched, and can't be
+    /// The text; not to be changed.
     byte[] read();
 
     int length();
@@ -16,6 +14,4 @@ public interface IndirectText {
 
     /// The memory that this text takes, with its share of what it has in common with others.
     int heldBytes();
-
-    boolean isInMemory();
 }

@@ -33,10 +33,6 @@ public final class ObjectText {
         this.whole = whole;
     }
 
-    public ObjectText(IndirectText indirect) {
-        this.indirect = indirect;
-    }
-
     public byte[] bytes() {
         byte[] known = whole;
         if (known == null) {
@@ -72,11 +68,6 @@ public final class ObjectText {
     public int heldBytes() {
         IndirectText known = indirect;
         return known == null ? bytes().length : known.heldBytes();
-    }
-
-    public boolean isInMemory() {
-        IndirectText known = indirect;
-        return known == null || known.isInMemory();
     }
 
     /// See [LazyTree].

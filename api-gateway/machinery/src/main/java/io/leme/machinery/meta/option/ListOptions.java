@@ -37,6 +37,19 @@ public record ListOptions(
     /// All objects in one page from the cache, which may be behind the store.
     public static final ListOptions ALL_FROM_MEMORY = of(LabelSelector.EVERYTHING, "0", false);
 
+    /// The changes from now on, for as long as the watch can go on.
+    public static final ListOptions CHANGES =
+            new ListOptions(
+                    LabelSelector.EVERYTHING,
+                    FieldSelector.EVERYTHING,
+                    "",
+                    ResourceVersionMatch.NOT_OLDER_THAN,
+                    0,
+                    "",
+                    Optional.of(Long.MAX_VALUE),
+                    false,
+                    Optional.of(false));
+
     private static final String EXACT = "Exact";
     private static final String NOT_OLDER_THAN = "NotOlderThan";
 

@@ -64,7 +64,10 @@ final class ConvertedSelection {
     /// Reads pages of the store until it has one of served objects.
     ObjectPage list(ObjectStore store, ListQuery query) {
         SelectionPredicate selection = query.selection();
-        long limit = query.version() instanceof ReadVersion.Any ? 0 : query.limit();
+        long limit =
+                query.version() instanceof ReadVersion.Any || query.takesAnyPage()
+                        ? 0
+                        : query.limit();
         List<ApiObject> found = new ArrayList<>();
         String token = query.continueToken();
         while (true) {
@@ -73,7 +76,9 @@ final class ConvertedSelection {
                             new ListQuery(
                                     selection.byKey(),
                                     query.version(),
-                                    limit > 0 ? Math.max(limit, BATCH_OBJECTS) : 0,
+                                    limit > 0
+                                            ? Math.max(limit, BATCH_OBJECTS)
+                                            : ListQuery.ANY_PAGE_SIZE,
                                     token));
             List<ApiObject> items = page.items();
             for (int from = 0; from < items.size(); from += BATCH_OBJECTS) {

@@ -103,8 +103,8 @@ class ConvertingStore implements ObjectStore {
     }
 
     @Override
-    public ObjectWatch watchStored(WatchQuery query) {
-        return delegate.watch(query);
+    public ObjectStore unconverted() {
+        return delegate.unconverted();
     }
 
     @Override

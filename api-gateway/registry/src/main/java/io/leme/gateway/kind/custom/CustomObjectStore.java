@@ -66,7 +66,9 @@ final class CustomObjectStore extends ConvertingStore {
         SelectionPredicate selection = query.selection();
         ReadVersion version = inGeneration(query.version());
         long limit =
-                query.version() instanceof ReadVersion.Any && firstRevision > 0 ? 0 : query.limit();
+                query.version() instanceof ReadVersion.Any && firstRevision > 0 && query.limit() > 0
+                        ? ListQuery.ANY_PAGE_SIZE
+                        : query.limit();
         if (!converted.isNeededFor(selection)) {
             ObjectPage page =
                     super.list(
@@ -112,8 +114,8 @@ final class CustomObjectStore extends ConvertingStore {
                 delegate.at(revision, onUnreadable), generation, converted.ofPast(), 0);
     }
 
-    /// Ends with its generation. In the next one it can't be resumed, so that its client lists
-    /// again and gets all objects by the new schema.
+    /// Ends with its generation. If the next one serves the objects in another form, it can't be
+    /// resumed, so that its client lists again.
     private final class GenerationWatch implements ObjectWatch {
         private final SelectionPredicate selection;
         private final boolean blocks = codec.mayBlock();

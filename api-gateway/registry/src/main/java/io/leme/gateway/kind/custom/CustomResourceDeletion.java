@@ -5,6 +5,7 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.NamespacedName;
@@ -15,13 +16,16 @@ import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.workqueue.IndependentSteps;
 import io.leme.machinery.workqueue.ParallelRequests;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Gatherers;
+import java.util.stream.StreamSupport;
 
 /// Deletes all objects of a terminating definition, and waits for those that have finalizers.
 ///
@@ -34,6 +38,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     private static final long REPEAT_SECONDS = 60;
 
     private static final Duration PAUSE_AFTER_WATCH = Duration.ofMillis(100);
+    private static final int BATCH_OBJECTS = 5000;
 
     /// Returns when no object is left, or when the definition is gone.
     ///
@@ -41,7 +46,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     ///   are deleted nevertheless
     void run() throws InterruptedException {
         while (true) {
-            ResourceList listed = objects.listReadable("", ListOptions.ALL);
+            ResourceList listed = objects.listLazily("", ListOptions.ALL, OnUnreadable.SKIP);
             if (listed.items().isEmpty()) {
                 // A value that can't be read holds up the definition, but not its other objects.
                 listed = objects.list("", ListOptions.ALL);
@@ -52,20 +57,24 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
             if (listed.items().isEmpty() || !present.getAsBoolean()) {
                 return;
             }
-            awaitRemoval(delete(listed.items()), listed.resourceVersion());
+            awaitRemoval(delete(listed.all()), listed.resourceVersion());
         }
     }
 
-    /// @return those that wait for finalizers
-    private Set<NamespacedName> delete(List<ApiObject> listed) {
+    /// @return some of those that wait for finalizers
+    private Set<NamespacedName> delete(Iterable<ApiObject> listed) {
         Set<NamespacedName> waiting = ConcurrentHashMap.newKeySet();
-        ParallelRequests.send(
-                listed,
+        Consumer<ApiObject> deletion =
                 each -> {
-                    if (remains(each)) {
+                    if (remains(each) && waiting.size() < BATCH_OBJECTS) {
                         waiting.add(each.name());
                     }
-                });
+                };
+        var steps = new IndependentSteps();
+        StreamSupport.stream(listed.spliterator(), false)
+                .gather(Gatherers.windowFixed(BATCH_OBJECTS))
+                .forEach(batch -> steps.run(() -> ParallelRequests.send(batch, deletion)));
+        steps.finish();
         return waiting;
     }
 

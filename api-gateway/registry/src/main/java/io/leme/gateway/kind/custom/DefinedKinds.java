@@ -179,18 +179,26 @@ final class DefinedKinds {
         if (known != null && known.isOf(definition)) {
             return known;
         }
-        long first = 0;
-        if (known != null && known.uid().equals(definition.meta().uid())) {
+        var next = new DefinitionGeneration(definition, parts, metadata);
+        if (definition.meta().generation() > 1
+                || (known != null && known.uid().equals(next.uid()))) {
             ObjectStore objects =
                     stores.of(
                             definition.name().name(),
                             strategy(CustomResourceDefinitionVersion.stored(definition.tree())));
             long revision = objects.currentRevision();
-            known.endAt(revision);
+            // A client may resume a watch from before a change that this gateway has not seen.
+            long first = Math.min(revision, definition.resourceVersion());
+            if (known != null && known.uid().equals(next.uid())) {
+                first =
+                        ServedForms.areAlike(known, next, objects)
+                                ? known.firstRevision()
+                                : revision;
+                known.endAt(revision);
+            }
             // Without progress, the cache of a quiet kind would never reach the revision.
-            first = objects.supportsProgress() ? revision : 0;
+            next.beginAt(objects.supportsProgress() ? first : 0);
         }
-        var next = new DefinitionGeneration(definition, first, parts, metadata);
         parts.schemas().putCustom(next.structures());
         end(generations.put(definition.name().name(), next));
         return next;

@@ -32,7 +32,7 @@ final class DefinitionGeneration {
     private final String uid;
     private final JsonNode spec;
     private final long definitionRevision;
-    private final long firstRevision;
+    private long firstRevision;
     private final Map<String, VersionSchema> schemas = new HashMap<>();
     private final Map<GroupVersionKind, ObjectSchema> structures = new HashMap<>();
     private final Map<GroupVersionKind, CustomResourceStrategy> strategies = new HashMap<>();
@@ -42,17 +42,11 @@ final class DefinitionGeneration {
     private volatile long lastRevision = Long.MAX_VALUE;
     private volatile boolean over;
 
-    /// @param firstRevision of the objects' store when it replaced another generation; else 0
     /// @param metadata the schema of `metadata`
-    DefinitionGeneration(
-            ApiObject definition,
-            long firstRevision,
-            ResourceDependencies parts,
-            ObjectSchema metadata) {
+    DefinitionGeneration(ApiObject definition, ResourceDependencies parts, ObjectSchema metadata) {
         this.uid = definition.meta().uid();
         this.spec = new CompactTree.Interner().copy(definition.tree().path("spec"));
         this.definitionRevision = definition.resourceVersion();
-        this.firstRevision = firstRevision;
         SettledParts settled = parts.schemas().settled();
         for (var each : CustomResourceDefinitionVersion.stored(shared(definition.tree())).all()) {
             schemas.put(each.kind().apiVersion(), new VersionSchema(each, settled));
@@ -60,6 +54,20 @@ final class DefinitionGeneration {
             strategies.put(
                     each.kind(), new CustomResourceStrategy(each, settled, parts.nanoTime()));
         }
+    }
+
+    JsonNode spec() {
+        return spec;
+    }
+
+    /// By `apiVersion`.
+    Map<String, VersionSchema> schemas() {
+        return schemas;
+    }
+
+    /// Sets [#firstRevision], before any object is served.
+    void beginAt(long revision) {
+        firstRevision = revision;
     }
 
     String uid() {

@@ -5,10 +5,13 @@ import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.PageContent;
+import io.leme.gateway.storage.PagedList;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchQuery;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.ResourceVersion;
@@ -16,6 +19,7 @@ import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Get, list and watch. Translates request options into store queries, by the rules of Kubernetes
 /// for resourceVersion and resourceVersionMatch.
@@ -35,20 +39,51 @@ record ReadOperations(ResourceContext resource) {
     }
 
     ResourceList list(String namespace, ListOptions options, OnUnreadable onUnreadable) {
-        ListQuery query =
-                new ListQuery(
-                        selection(namespace, options).with(onUnreadable),
-                        listVersion(options),
-                        options.limit(),
-                        options.continueToken());
-        ObjectPage page = resource.store().list(query);
+        ObjectPage page = served(listQuery(namespace, options, options.limit(), onUnreadable));
         return new ResourceList(
                 resource.definition().kind().groupVersion(),
                 resource.definition().listKind(),
                 page.resourceVersion(),
                 page.continueToken(),
                 page.remainingItemCount(),
-                resource.conversion().allToServed(page.items()));
+                page.items());
+    }
+
+    ResourceList listLazily(String namespace, ListOptions options, OnUnreadable onUnreadable) {
+        if (options.limit() > 0) {
+            return list(namespace, options, onUnreadable);
+        }
+        ListQuery query = listQuery(namespace, options, ListQuery.ANY_PAGE_SIZE, onUnreadable);
+        ObjectPage first = served(query);
+        if (!first.continueToken().isEmpty()) {
+            RequestMemory.charge(PageContent.PAGE_BYTES);
+        }
+        return new ResourceList(
+                resource.definition().kind().groupVersion(),
+                resource.definition().listKind(),
+                first.resourceVersion(),
+                "",
+                OptionalLong.empty(),
+                first.items(),
+                new PagedList(first, token -> served(query.from(token))));
+    }
+
+    private ListQuery listQuery(
+            String namespace, ListOptions options, long limit, OnUnreadable onUnreadable) {
+        return new ListQuery(
+                selection(namespace, options).with(onUnreadable),
+                listVersion(options),
+                limit,
+                options.continueToken());
+    }
+
+    private ObjectPage served(ListQuery query) {
+        ObjectPage page = resource.store().list(query);
+        return new ObjectPage(
+                page.resourceVersion(),
+                resource.conversion().allToServed(page.items()),
+                page.continueToken(),
+                page.remainingItemCount());
     }
 
     ObjectWatch watch(String namespace, ListOptions options, OnUnreadable onUnreadable) {
@@ -57,7 +92,7 @@ record ReadOperations(ResourceContext resource) {
     }
 
     ObjectWatch watchStored(String namespace, ListOptions options) {
-        return resource.store().watchStored(query(namespace, options, OnUnreadable.SKIP));
+        return resource.store().unconverted().watch(query(namespace, options, OnUnreadable.SKIP));
     }
 
     private WatchQuery query(String namespace, ListOptions options, OnUnreadable onUnreadable) {

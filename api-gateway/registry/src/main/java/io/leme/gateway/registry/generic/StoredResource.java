@@ -179,6 +179,17 @@ public final class StoredResource implements Resource {
     }
 
     @Override
+    public ResourceList listLazily(
+            String namespace, ListOptions options, OnUnreadable onUnreadable) {
+        return reads.listLazily(namespace, options, onUnreadable);
+    }
+
+    @Override
+    public ObjectStore stored() {
+        return resource.store().unconverted();
+    }
+
+    @Override
     public ResourceList listReadable(String namespace, ListOptions options) {
         return reads.list(namespace, options, OnUnreadable.SKIP);
     }

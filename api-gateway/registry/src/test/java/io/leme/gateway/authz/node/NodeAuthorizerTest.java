@@ -16,7 +16,6 @@ import io.leme.machinery.meta.release.Features;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,11 +135,6 @@ class NodeAuthorizerTest extends EngineFixture {
 
     private final NodeAuthorizer authorizer = new NodeAuthorizer(Features.STANDARD);
     private final Resource pods = resource("", "pods");
-
-    @AfterEach
-    void stop() {
-        authorizer.close();
-    }
 
     @Test
     void aKubeletGetsWhatItsNodeNeedsAndNoMore() {

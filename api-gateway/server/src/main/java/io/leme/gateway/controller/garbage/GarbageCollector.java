@@ -1,25 +1,28 @@
 package io.leme.gateway.controller.garbage;
 
-import io.leme.gateway.controller.FollowedResource;
 import io.leme.gateway.controller.garbage.GarbageCollectorClient.OwnerState;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceReflector;
-import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.ContinueToken;
+import io.leme.gateway.storage.ListQuery;
+import io.leme.gateway.storage.ObjectPage;
+import io.leme.gateway.storage.ObjectReference;
+import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchSignal;
-import io.leme.machinery.codec.text.TextTree;
-import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
-import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.PropagationPolicy;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.ExponentialBackoff;
 import io.leme.machinery.workqueue.QueueThreads;
 import io.leme.machinery.workqueue.WorkQueue;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,42 +30,69 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Follows the metadata of all objects and deletes dependents whose owners are gone.
+/// Follows the changes of all objects and deletes dependents whose owners are gone.
 ///
-/// Threads. One monitor per resource changes the graph, and queues the objects that this concerns.
-/// Workers delete or release them. The work on a key writes only that object, so that none holds up
-/// another. The collector's lock guards the graph, and is never held during a request.
+/// Threads. One monitor per resource queues the objects that its changes concern. Workers delete or
+/// release them. The work on a key writes only that object, so that none holds up another.
 public final class GarbageCollector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(GarbageCollector.class);
     private static final ExponentialBackoff BACKOFF =
             ExponentialBackoff.upTo(Duration.ofSeconds(10));
     private static final int WORKERS = 2;
 
+    /// Watches mostly fail together, and are opened again within this time.
+    private static final Duration SEARCH_DELAY = Duration.ofSeconds(2);
+
+    /// A search queues as many objects, and then goes to the end of the queue.
+    private static final int PAGE_OBJECTS = 500;
+
     private final GarbageCollectorClient client;
-    private final OwnerGraph graph = new OwnerGraph();
-    private final Map<GroupResource, ResourceMonitor> monitors = new HashMap<>();
-
-    /// The kinds whose initial list is not complete.
-    private final Set<GroupKind> unsynced = new HashSet<>();
-
-    /// These objects had work left when they were last queued, and may wait for a kind to be
-    /// listed.
-    private final Set<String> unsettled = new HashSet<>();
-
-    /// Holds uids of the graph.
-    private final WorkQueue<String> queue =
+    private final Map<GroupResource, ResourceMonitor> monitors = new ConcurrentHashMap<>();
+    private final WorkQueue<Task> queue =
             new WorkQueue<>(
-                    QueueThreads.platform("garbage-collector"), WORKERS, BACKOFF, this::collect);
-
+                    QueueThreads.platform("garbage-collector"), WORKERS, BACKOFF, this::process);
     private final Predicate<String> hasUnreadable;
+
+    /// The owners that wait for their dependents, by their uids.
+    private final Map<String, OwnerGraphNode> waiting = new ConcurrentHashMap<>();
 
     /// The uids of owners whose dependents were not all known when they were to be released.
     private final Set<String> delayed = ConcurrentHashMap.newKeySet();
+
+    private sealed interface Task {}
+
+    /// Deletes or releases an object if that is due.
+    ///
+    /// @param cause an owner that is gone or waits, as it was last seen. The reference to it may
+    ///   name a kind that is not served.
+    private record Collect(Resource resource, NamespacedName name, Optional<OwnerGraphNode> cause)
+            implements Task {
+        Collect(OwnerGraphNode node) {
+            this(node.resource(), node.name(), Optional.empty());
+        }
+
+        @Override
+        public String toString() {
+            return resource.definition().resource().groupResource() + " " + name;
+        }
+    }
+
+    /// Looks for work among the objects of a resource.
+    ///
+    /// @param owner whose dependents are looked at; empty for all objects that have an owner or are
+    ///   being deleted
+    /// @param token where it goes on
+    private record Search(Resource resource, Optional<OwnerGraphNode> owner, String token)
+            implements Task {
+        @Override
+        public String toString() {
+            return "the dependents among " + resource.definition().resource().groupResource();
+        }
+    }
 
     private GarbageCollector(Predicate<String> hasUnreadable, GarbageCollectorClient client) {
         this.client = client;
@@ -85,7 +115,7 @@ public final class GarbageCollector implements AutoCloseable {
 
     /// Follows the objects of the kinds of this catalog from now on, and of no others.
     public synchronized void follow(ResourceCatalog catalog) {
-        Map<GroupResource, Resource> wanted = new HashMap<>();
+        List<ResourceMonitor> added = new ArrayList<>();
         for (GroupVersionResource changed : client.setCatalog(catalog)) {
             GroupResource name = changed.groupResource();
             Optional<Resource> served =
@@ -93,22 +123,20 @@ public final class GarbageCollector implements AutoCloseable {
                             .filter(GarbageCollectorClient::isCollected)
                             .findFirst();
             ResourceMonitor monitor = monitors.get(name);
-            if (monitor == null) {
-                served.ifPresent(resource -> wanted.put(name, resource));
-            } else if (served.isPresent()) {
-                monitor.resource.replaceBy(served.get());
+            if (served.isEmpty()) {
+                Optional.ofNullable(monitor).ifPresent(ResourceMonitor::withdraw);
+            } else if (monitor != null && !monitor.isWithdrawn()) {
+                monitor.resource().replaceBy(served.get());
             } else {
-                monitor.close();
-                listed(monitor, Set.of());
-                monitors.remove(name);
+                added.add(new ResourceMonitor(served.get(), this));
+                monitors.put(name, added.getLast());
+                if (monitor != null) {
+                    monitor.close();
+                    searchAll();
+                }
             }
         }
-        wanted.forEach((name, resource) -> {
-            var monitor = new ResourceMonitor(new FollowedResource(resource), this);
-            monitors.put(name, monitor);
-            unsynced.add(monitor.groupKind());
-            monitor.start();
-        });
+        added.forEach(ResourceMonitor::start);
     }
 
     @Override
@@ -117,83 +145,175 @@ public final class GarbageCollector implements AutoCloseable {
         queue.close();
     }
 
-    private synchronized void changed(
-            ResourceMonitor monitor, WatchSignal.ChangeType type, OwnerGraphNode node) {
-        if (!isCurrent(monitor)) {
-            return;
-        }
-        if (type == WatchSignal.ChangeType.DELETED) {
-            remove(node.uid());
-            return;
-        }
-        OwnerGraphNode before = graph.find(node.uid()).orElse(null);
-        graph.put(node);
-        enqueue(node.uid());
-        if (node.awaitsDependents()
-                && (before == null || !before.terminating() || before.policy() != node.policy())) {
-            graph.dependentsOf(node.uid()).forEach(each -> enqueue(each.uid()));
-        }
-        // An owner whose reference was removed or changed may have nothing left to wait for.
-        if (before != null && !before.owners().equals(node.owners())) {
-            before.owners().forEach(owner -> enqueue(owner.uid()));
+    /// A monitor has opened a watch.
+    ///
+    /// @param hasMissedChanges whether owners may have gone since its last one
+    void watching(ResourceMonitor monitor, boolean hasMissedChanges) {
+        if (hasMissedChanges) {
+            searchAll();
+        } else {
+            queue.add(new Search(monitor.resource(), Optional.empty(), ""));
         }
     }
 
-    /// The initial list of a monitor is complete: these are its objects.
-    private synchronized void listed(ResourceMonitor monitor, Set<String> uids) {
-        if (isCurrent(monitor)) {
-            graph.missingFrom(monitor.resource(), uids).forEach(this::remove);
-            if (unsynced.remove(monitor.groupKind())) {
-                List.copyOf(unsettled).forEach(this::enqueue);
+    private void searchAll() {
+        waiting.clear();
+        served().forEach(each ->
+                queue.addAfter(new Search(each, Optional.empty(), ""), SEARCH_DELAY));
+    }
+
+    /// The monitor of a withdrawn kind has reported its last change.
+    void ended(ResourceMonitor monitor) {
+        monitors.values().remove(monitor);
+        monitor.close();
+    }
+
+    /// The resources that are being watched. The others are searched when their watches begin.
+    private Stream<Resource> served() {
+        return monitors.values().stream()
+                .filter(each -> each.isStarted() && !each.isWithdrawn())
+                .map(ResourceMonitor::resource);
+    }
+
+    void changed(Resource resource, WatchSignal.Changed change) {
+        if (isAddressOfService(resource, change.object())) {
+            return;
+        }
+        var node = OwnerGraphNode.of(resource, change.object());
+        boolean deleted = change.type() == WatchSignal.ChangeType.DELETED;
+        if (deleted || !node.awaitsDependents()) {
+            waiting.remove(node.uid());
+            delayed.remove(node.uid());
+        }
+        if (deleted) {
+            wake(node.owners());
+            searchDependents(node);
+        } else if (node.terminating() || !node.owners().isEmpty() || !waiting.isEmpty()) {
+            ApiObject previous = change.previous();
+            List<OwnerGraphNode.Owner> before =
+                    previous == null ? List.of() : OwnerGraphNode.of(resource, previous).owners();
+            if (!before.equals(node.owners())) {
+                wake(before);
+            }
+            if (node.awaitsDependents() || !before.equals(node.owners())) {
+                queue.add(new Collect(node));
             }
         }
     }
 
-    /// A monitor that was closed may still report what it has read.
-    private boolean isCurrent(ResourceMonitor monitor) {
-        return monitor.equals(monitors.get(monitor.groupResource()));
+    /// Such an address may have the uid of its service, and its allocator deletes it.
+    private static boolean isAddressOfService(Resource resource, ApiObject object) {
+        return resource.definition().kind().kind().equals("IPAddress")
+                && !object.meta().isTerminating()
+                && "ipallocator.k8s.io".equals(object.label("ipaddress.kubernetes.io/managed-by"));
     }
 
-    private void remove(String uid) {
-        queue.remove(uid);
-        unsettled.remove(uid);
-        delayed.remove(uid);
-        graph.remove(uid).ifPresent(node -> node.owners().forEach(owner -> enqueue(owner.uid())));
-        graph.dependentsOf(uid).forEach(each -> enqueue(each.uid()));
-    }
-
-    private void enqueue(String uid) {
-        if (due(uid).isPresent()) {
-            queue.add(uid);
+    /// Queues those owners that may have nothing left to wait for.
+    private void wake(List<OwnerGraphNode.Owner> owners) {
+        for (OwnerGraphNode.Owner each : owners) {
+            Optional.ofNullable(waiting.get(each.uid())).map(Collect::new).ifPresent(queue::add);
         }
     }
 
-    /// Empty if the object needs no work. Its owners are not looked up one by one while their kinds
-    /// are still being listed.
-    private synchronized Optional<OwnerGraphNode> due(String uid) {
-        Optional<OwnerGraphNode> found = graph.find(uid).filter(node -> !graph.isSettled(node));
-        if (found.isPresent()) {
-            unsettled.add(uid);
-        } else {
-            unsettled.remove(uid);
+    private void searchDependents(OwnerGraphNode owner) {
+        ObjectReference reference = ObjectReference.owner(owner.uid());
+        served().filter(each ->
+                        each.definition().namespaced() || owner.name().namespace().isEmpty())
+                .filter(each -> each.stored().mayHave(reference))
+                .forEach(each -> queue.add(new Search(each, Optional.of(owner), "")));
+    }
+
+    private boolean process(Task task) {
+        return switch (task) {
+            case Collect(var resource, var name, var cause) ->
+                    !isServed(resource) || collect(resource, name, cause);
+            case Search search -> !isServed(search.resource) || search(search);
+        };
+    }
+
+    private boolean collect(
+            Resource resource, NamespacedName name, Optional<OwnerGraphNode> cause) {
+        Optional<OwnerGraphNode> node = GarbageCollectorClient.findCached(resource, name);
+        if (node.isEmpty()) {
+            // Its deletion may have been reported before it began to wait.
+            waiting.values()
+                    .removeIf(each -> each.name().equals(name) && each.resource().equals(resource));
         }
-        return found.filter(node ->
-                node.owners().stream().noneMatch(owner -> unsynced.contains(owner.groupKind())));
+        return node.isEmpty() || collect(node.get(), cause);
     }
 
-    private synchronized <T> T locked(Supplier<T> read) {
-        return read.get();
+    private boolean isServed(Resource resource) {
+        ResourceMonitor monitor = monitors.get(resource.definition().resource().groupResource());
+        return monitor != null && !monitor.isWithdrawn() && monitor.resource().equals(resource);
     }
 
-    private boolean collect(String uid) {
-        return due(uid).map(this::collect).orElse(true);
+    /// Pages need not be of one revision, because the monitors report what changes meanwhile.
+    ///
+    /// @return false if the index of the resource is not there yet
+    private boolean search(Search search) {
+        SelectionPredicate selection =
+                search.owner
+                        .map(owner ->
+                                SelectionPredicate.namespace(owner.name().namespace())
+                                        .with(ObjectReference.owner(owner.uid())))
+                        .orElse(SelectionPredicate.EVERYTHING.with(ObjectReference.COLLECTABLE))
+                        .with(OnUnreadable.SKIP);
+        ObjectPage page;
+        try {
+            page =
+                    search.resource
+                            .stored()
+                            .list(
+                                    new ListQuery(
+                                            selection,
+                                            GarbageCollectorClient.CACHED,
+                                            PAGE_OBJECTS,
+                                            search.token));
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.TOO_MANY_REQUESTS);
+            return false;
+        }
+        for (ApiObject each : page.items()) {
+            if (!isAddressOfService(search.resource, each)
+                    && (search.owner.isPresent()
+                            || !isSettled(OwnerGraphNode.of(search.resource, each)))) {
+                queue.add(new Collect(search.resource, each.name(), search.owner));
+            }
+        }
+        if (!page.continueToken().isEmpty()) {
+            var next =
+                    new ContinueToken(
+                            ContinueToken.NEWEST,
+                            ContinueToken.parse(page.continueToken()).start());
+            queue.add(new Search(search.resource, search.owner, next.encode()));
+        }
+        return true;
     }
 
-    private boolean collect(OwnerGraphNode node) {
+    /// Whether the collector has nothing to do for an object: it holds no finalizer of it, and all
+    /// its owners exist and don't wait for it. A later change of an owner queues it again.
+    private boolean isSettled(OwnerGraphNode node) {
+        return !node.awaitsDependents()
+                && node.owners().stream()
+                        .allMatch(owner ->
+                                findWatched(owner, node)
+                                        .filter(found -> !found.awaitsDependents())
+                                        .isPresent());
+    }
+
+    /// An owner whose later changes will be reported; empty if there is none.
+    private Optional<OwnerGraphNode> findWatched(OwnerGraphNode.Owner owner, OwnerGraphNode node) {
+        return client.findCached(owner, node)
+                .filter(found ->
+                        Optional.ofNullable(monitors.get(found.groupResource()))
+                                .filter(ResourceMonitor::isStarted)
+                                .isPresent());
+    }
+
+    private boolean collect(OwnerGraphNode node, Optional<OwnerGraphNode> cause) {
         for (OwnerGraphNode.Owner owner : node.owners()) {
-            if (locked(() -> graph.find(owner.uid()))
-                    .filter(OwnerGraphNode::isOrphaning)
-                    .isPresent()) {
+            OwnerGraphNode known = waiting.get(owner.uid());
+            if (known != null && known.isOrphaning()) {
                 client.removeOwnerReference(node, owner.uid());
                 return true;
             }
@@ -202,29 +322,27 @@ public final class GarbageCollector implements AutoCloseable {
             return release(node);
         }
         // A second delete could change the policy of the first.
-        return node.terminating() || deleteUnlessOwned(node);
+        return node.terminating() || isSettled(node) || deleteUnlessOwned(node, cause);
     }
 
-    /// Lets an owner go when no dependent blocks it. The graph is no evidence of that, because a
-    /// watch may report a dependent late.
+    /// Lets an owner go when no dependent blocks it. The caches are no evidence of that, because
+    /// they may lag.
     private boolean release(OwnerGraphNode owner) {
-        if (isBlocked(owner)) {
-            return true;
+        OwnerGraphNode before = waiting.put(owner.uid(), owner);
+        if (before == null || before.policy() != owner.policy()) {
+            searchDependents(owner);
         }
-        if (waitsForUnreadable(owner)) {
-            return false;
-        }
-        // A value that has become readable may have an old revision.
-        boolean wasDelayed = delayed.contains(owner.uid());
-        if (client.isBlocked(owner, wasDelayed ? Map.of() : revisions())) {
-            return false;
-        }
-        // Both are asked again, because they may have changed meanwhile.
-        if (isBlocked(owner) || (owner.isOrphaning() && waitsForUnreadable(owner))) {
+        Predicate<OwnerGraphNode> blocks = each -> each.blocks(owner);
+        // The unreadable values are asked for twice, because one may have appeared meanwhile.
+        if (client.hasDependent(owner, GarbageCollectorClient.CACHED, blocks)
+                || waitsForUnreadable(owner)
+                || client.hasDependent(owner, new ReadVersion.MostRecent(), blocks)
+                || (owner.isOrphaning() && waitsForUnreadable(owner))) {
             return false;
         }
         client.removeFinalizer(
                 owner, owner.isOrphaning() ? OwnerGraphNode.ORPHAN : OwnerGraphNode.FOREGROUND);
+        waiting.remove(owner.uid());
         return true;
     }
 
@@ -244,27 +362,19 @@ public final class GarbageCollector implements AutoCloseable {
         return waits;
     }
 
-    private synchronized Map<GroupResource, Long> revisions() {
-        return monitors.values().stream()
-                .collect(Collectors.toMap(ResourceMonitor::groupResource, each -> each.revision));
-    }
-
-    private synchronized boolean isBlocked(OwnerGraphNode owner) {
-        return !unsynced.isEmpty()
-                || graph.dependentsOf(owner.uid()).anyMatch(each -> each.blocks(owner));
-    }
-
     /// Deletes an object whose owners are all gone, or wait for it. If one owner stays, the object
     /// only loses its references to the others.
     ///
-    /// @return false if the object stays, because no watch may ever report an owner that the graph
-    ///   lacks
-    private boolean deleteUnlessOwned(OwnerGraphNode node) {
+    /// @return false if the object stays, because no watch may ever report an owner that the caches
+    ///   lack
+    private boolean deleteUnlessOwned(OwnerGraphNode node, Optional<OwnerGraphNode> cause) {
         boolean awaited = false;
         List<String> leaving = new ArrayList<>();
         for (OwnerGraphNode.Owner owner : node.owners()) {
-            OwnerState state =
-                    client.stateOf(owner, node, locked(() -> graph.formerResourceOf(owner.uid())));
+            Optional<Resource> former =
+                    cause.filter(each -> each.uid().equals(owner.uid()))
+                            .map(OwnerGraphNode::resource);
+            OwnerState state = client.stateOf(owner, node, former);
             if (state == OwnerState.UNKNOWN) {
                 return false;
             }
@@ -277,108 +387,20 @@ public final class GarbageCollector implements AutoCloseable {
             leaving.forEach(uid -> client.removeOwnerReference(node, uid));
             return false;
         }
-        return awaited ? deleteAwaited(node) : client.delete(node, node.policy());
+        return node.owners().isEmpty()
+                || (awaited ? deleteAwaited(node) : client.delete(node, node.policy()));
     }
 
-    /// Passes a deletion in the foreground on to an object's own dependents, once they are known.
+    /// Passes a deletion in the foreground on to an object's own dependents.
     private boolean deleteAwaited(OwnerGraphNode node) {
-        if (!locked(unsynced::isEmpty)) {
-            return false;
+        if (!client.hasDependent(node, GarbageCollectorClient.CACHED, _ -> true)) {
+            return client.delete(node, node.policy());
         }
-        List<OwnerGraphNode> dependents = locked(() -> graph.dependentsOf(node.uid()).toList());
-        if (dependents.stream().anyMatch(OwnerGraphNode::isForegroundDeleting)) {
+        if (client.hasDependent(
+                node, GarbageCollectorClient.CACHED, OwnerGraphNode::isForegroundDeleting)) {
             // The objects may own each other in a cycle, in which each would wait for the next.
             client.unblockOwners(node);
         }
-        return client.delete(
-                node, dependents.isEmpty() ? node.policy() : PropagationPolicy.FOREGROUND);
-    }
-
-    /// Reports the changes of one resource to the collector, beginning with its present objects.
-    /// When the watch ends, it starts again from the present state.
-    private static final class ResourceMonitor implements AutoCloseable {
-        private static final Duration PAUSE = Duration.ofSeconds(1);
-
-        private final FollowedResource resource;
-        private final GarbageCollector collector;
-        private final ResourceReflector follower;
-
-        /// The graph has all changes before this revision.
-        private volatile long revision;
-
-        ResourceMonitor(FollowedResource resource, GarbageCollector collector) {
-            this.resource = resource;
-            this.collector = collector;
-            this.follower =
-                    new ResourceReflector(
-                            resource,
-                            GarbageCollectorClient.LIST_AND_WATCH,
-                            new ResourceReflector.Pauses(PAUSE, PAUSE),
-                            "garbage-" + resource.definition().resource().resource(),
-                            this::handle);
-        }
-
-        GroupResource groupResource() {
-            return resource.definition().resource().groupResource();
-        }
-
-        GroupKind groupKind() {
-            return resource.definition().kind().groupKind();
-        }
-
-        Resource resource() {
-            return resource;
-        }
-
-        void start() {
-            follower.start();
-        }
-
-        @Override
-        public void close() {
-            follower.close();
-        }
-
-        /// Such an address may have the uid of its service, whose node it would replace.
-        private boolean isAddressOfService(ObjectMeta meta) {
-            return resource.definition().kind().kind().equals("IPAddress")
-                    && !meta.isTerminating()
-                    && "ipallocator.k8s.io"
-                            .equals(meta.label("ipaddress.kubernetes.io/managed-by"));
-        }
-
-        private void handle(ObjectWatch open) throws InterruptedException {
-            Set<String> present = new HashSet<>();
-            var series = new TextTree.Series();
-            boolean reading = true;
-            revision = 0;
-            while (true) {
-                switch (open.next()) {
-                    case WatchSignal.Changed(var type, var object, _) -> {
-                        ObjectMeta meta =
-                                reading ? ObjectMeta.of(object.view(series)) : object.meta();
-                        OwnerGraphNode node = OwnerGraphNode.of(resource, object, meta);
-                        if (reading) {
-                            present.add(node.uid());
-                        }
-                        if (!isAddressOfService(meta)) {
-                            collector.changed(this, type, node);
-                        }
-                        revision = reading ? 0 : object.resourceVersion();
-                    }
-                    case WatchSignal.Bookmark(long at, boolean initialEventsEnd) -> {
-                        if (initialEventsEnd) {
-                            reading = false;
-                            collector.listed(this, present);
-                            present.clear();
-                            revision = at;
-                        }
-                    }
-                    case WatchSignal.Failed _, WatchSignal.Ended _ -> {
-                        return;
-                    }
-                }
-            }
-        }
+        return client.delete(node, PropagationPolicy.FOREGROUND);
     }
 }

@@ -8,8 +8,11 @@ import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.generic.UnservedKinds;
-import io.leme.gateway.storage.ObjectWatch;
-import io.leme.gateway.storage.WatchSignal;
+import io.leme.gateway.storage.ObjectReference;
+import io.leme.gateway.storage.OnUnreadable;
+import io.leme.gateway.storage.ReadErrors;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.patch.ObjectPatch;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersion;
@@ -18,11 +21,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
-import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
-import io.leme.machinery.meta.option.ResourceVersionMatch;
-import io.leme.machinery.meta.selector.FieldSelector;
-import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -38,26 +37,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Reads and changes objects for the collector. Each operation is idempotent.
 final class GarbageCollectorClient {
     private static final RequestContext COLLECTOR =
             RequestContext.ofController("generic-garbage-collector");
 
+    static final ReadVersion CACHED = new ReadVersion.Any();
+
     /// So much of an owner's name is left at least in the names that are generated from it.
     private static final int KEPT_PREFIX = 40;
-
-    static final ListOptions LIST_AND_WATCH =
-            new ListOptions(
-                    LabelSelector.EVERYTHING,
-                    FieldSelector.EVERYTHING,
-                    "",
-                    ResourceVersionMatch.NOT_OLDER_THAN,
-                    0,
-                    "",
-                    Optional.empty(),
-                    true,
-                    Optional.of(true));
 
     private final Function<String, Predicate<Resource>> emptyIn;
     private volatile ResourceCatalog catalog = new ResourceCatalog(List.of());
@@ -92,61 +82,98 @@ final class GarbageCollectorClient {
         }
     }
 
-    /// Reads the most recent state of an owner's possible dependents, for one that blocks it.
+    /// Whether an object has a dependent that meets a condition.
     ///
-    /// @param known the revisions before which objects need not be decoded
-    boolean isBlocked(OwnerGraphNode owner, Map<GroupResource, Long> known) {
-        var blocked = new AtomicBoolean();
+    /// @param version [ReadVersion.MostRecent] for evidence, else [#CACHED]
+    boolean hasDependent(
+            OwnerGraphNode owner, ReadVersion version, Predicate<OwnerGraphNode> condition) {
+        ObjectReference reference = ObjectReference.owner(owner.uid());
+        SelectionPredicate dependents =
+                SelectionPredicate.namespace(owner.name().namespace())
+                        .with(reference)
+                        .with(OnUnreadable.SKIP);
+        Predicate<Resource> hasOne =
+                resource ->
+                        resource.stored().listInPages(dependents, version).stream()
+                                .anyMatch(
+                                        each -> condition.test(OwnerGraphNode.of(resource, each)));
+        if (version.equals(CACHED)) {
+            return collected(owner)
+                    .filter(each -> each.stored().mayHave(reference))
+                    .anyMatch(hasOne);
+        }
+        var found = new AtomicBoolean();
         ParallelRequests.send(
-                dependentResources(owner),
-                resource -> {
-                    GroupResource name = resource.definition().resource().groupResource();
-                    if (mayBlock(resource, owner, known.getOrDefault(name, 0L))) {
-                        blocked.set(true);
-                    }
-                });
-        return blocked.get();
+                dependentResources(owner), each -> found.compareAndSet(false, hasOne.test(each)));
+        return found.get();
     }
 
-    /// Reads the initial events of a watch, because a list may need a conversion webhook.
-    private static boolean mayBlock(Resource resource, OwnerGraphNode owner, long known) {
-        try (ObjectWatch watch = resource.watchStored(owner.name().namespace(), LIST_AND_WATCH)) {
-            WatchSignal signal = watch.next();
-            while (signal instanceof WatchSignal.Changed(_, var object, _)
-                    && (object.resourceVersion() < known
-                            || !OwnerGraphNode.of(resource, object).blocks(owner))) {
-                signal = watch.next();
+    /// The cached state of an object; empty if it is gone or can't be read.
+    static Optional<OwnerGraphNode> findCached(Resource resource, NamespacedName name) {
+        try {
+            return resource.stored()
+                    .get(name, CACHED)
+                    .map(each -> OwnerGraphNode.of(resource, each));
+        } catch (ApiException failure) {
+            if (ReadErrors.isCauseOf(failure)) {
+                return Optional.empty();
             }
-            return !(signal instanceof WatchSignal.Bookmark(long _, boolean complete) && complete);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            return true;
+            throw failure;
         }
+    }
+
+    /// The cached state of the owner that a dependent names.
+    Optional<OwnerGraphNode> findCached(OwnerGraphNode.Owner owner, OwnerGraphNode dependent) {
+        return resourceOf(owner)
+                .flatMap(resource ->
+                        nameOf(owner, resource, dependent)
+                                .flatMap(name -> findCached(resource, name)))
+                .filter(found -> found.uid().equals(owner.uid()));
+    }
+
+    /// Empty for an owner that no such dependent can have.
+    private static Optional<NamespacedName> nameOf(
+            OwnerGraphNode.Owner owner, Resource resource, OwnerGraphNode dependent) {
+        boolean namespaced = resource.definition().namespaced();
+        String namespace = namespaced ? dependent.name().namespace() : "";
+        return (namespaced && namespace.isEmpty()) || owner.name().isEmpty()
+                ? Optional.empty()
+                : Optional.of(new NamespacedName(namespace, owner.name()));
     }
 
     /// Controllers begin the names of dependents with that of their owner.
     boolean hasUnreadableNamedAfter(OwnerGraphNode owner) {
         NamespacedName name = owner.name();
         String prefix = name.name().substring(0, Math.min(name.name().length(), KEPT_PREFIX));
+        SelectionPredicate unreadable =
+                SelectionPredicate.namespace(name.namespace())
+                        .with(ObjectReference.UNREADABLE)
+                        .with(OnUnreadable.REPORT);
         return dependentResources(owner).stream()
-                .map(each -> each.listWithPlaceholders(name.namespace(), ListOptions.ALL))
-                .flatMap(each -> each.items().stream())
-                .anyMatch(
-                        each -> each.readError() != null && each.name().name().startsWith(prefix));
+                .flatMap(each ->
+                        each
+                                .stored()
+                                .listInPages(unreadable, new ReadVersion.MostRecent())
+                                .stream())
+                .anyMatch(each -> each.name().name().startsWith(prefix));
     }
 
     private List<Resource> dependentResources(OwnerGraphNode owner) {
         String namespace = owner.name().namespace();
         Predicate<Resource> isEmpty = namespace.isEmpty() ? _ -> false : emptyIn.apply(namespace);
+        return collected(owner).filter(isEmpty.negate()).toList();
+    }
+
+    /// One version of each kind that may have dependents of an object.
+    private Stream<Resource> collected(OwnerGraphNode owner) {
+        String namespace = owner.name().namespace();
         Map<GroupResource, Resource> byName = new HashMap<>();
         for (Resource each : catalog.all()) {
             byName.putIfAbsent(each.definition().resource().groupResource(), each);
         }
         return byName.values().stream()
                 .filter(GarbageCollectorClient::isCollected)
-                .filter(each -> namespace.isEmpty() || each.definition().namespaced())
-                .filter(isEmpty.negate())
-                .toList();
+                .filter(each -> namespace.isEmpty() || each.definition().namespaced());
     }
 
     static boolean isCollected(Resource resource) {
@@ -180,11 +207,10 @@ final class GarbageCollectorClient {
         if (resource == null) {
             return OwnerState.UNKNOWN;
         }
-        boolean namespaced = resource.definition().namespaced();
-        if (namespaced && dependent.name().namespace().isEmpty()) {
+        NamespacedName name = nameOf(owner, resource, dependent).orElse(null);
+        if (name == null) {
             return OwnerState.UNKNOWN;
         }
-        var name = new NamespacedName(namespaced ? dependent.name().namespace() : "", owner.name());
         try {
             OwnerGraphNode found = OwnerGraphNode.of(resource, resource.get(name, ""));
             if (found.uid().equals(owner.uid())) {

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupKind;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.PropagationPolicy;
 import java.util.ArrayList;
 import java.util.List;
 
-/// An object in the owner graph.
+/// What the collector needs to know of an object.
 ///
 /// @param resource that the object was read from
 /// @param name in its resource
@@ -45,10 +46,7 @@ record OwnerGraphNode(
     }
 
     static OwnerGraphNode of(Resource resource, ApiObject object) {
-        return of(resource, object, object.meta());
-    }
-
-    static OwnerGraphNode of(Resource resource, ApiObject object, ObjectMeta meta) {
+        ObjectMeta meta = object.meta();
         List<Owner> owners = new ArrayList<>();
         for (JsonNode each : meta.metadata().path("ownerReferences")) {
             owners.add(
@@ -78,18 +76,8 @@ record OwnerGraphNode(
                 : PropagationPolicy.BACKGROUND;
     }
 
-    /// The same node with an equal list of owners.
-    OwnerGraphNode sharing(List<Owner> equal) {
-        return new OwnerGraphNode(resource, name, uid, resourceVersion, equal, policy, terminating);
-    }
-
-    /// Whether this is the owner that a dependent refers to. Owners in another namespace don't
-    /// count.
-    boolean matches(Owner owner, OwnerGraphNode dependent) {
-        boolean cluster = name.namespace().isEmpty();
-        return resource.definition().kind().kind().equalsIgnoreCase(owner.kind())
-                && name.name().equals(owner.name())
-                && (cluster || name.namespace().equals(dependent.name().namespace()));
+    GroupResource groupResource() {
+        return resource.definition().resource().groupResource();
     }
 
     /// Whether the object is deleted, and has a finalizer of the collector.

@@ -9,7 +9,10 @@ import io.leme.gateway.controller.garbage.GarbageCollectorClient.OwnerState;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
+import io.leme.gateway.storage.ListQuery;
+import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.option.ListOptions;
@@ -185,9 +188,13 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
         assertThat(left(configMaps)).hasSize(waits ? 1 : 0);
     }
 
-    @Test
-    void orphaningWaitsForADependentThatNoWatchHasReportedYet() {
+    @ParameterizedTest
+    @CsvSource({"ORPHAN", "FOREGROUND"})
+    void anOwnerWaitsForADependentThatNoCacheHasYet(PropagationPolicy policy) {
         ApiObject owner = map("owner", "", "");
+        create(
+                secrets,
+                "{'metadata':{'name':'late','ownerReferences':[%s]}}".formatted(reference(owner)));
         var lagging = new LaggingResource(secrets, new AtomicInteger());
 
         try (var _ =
@@ -195,20 +202,16 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
                         new ResourceCatalog(List.of(configMaps, lagging)),
                         _ -> false,
                         _ -> _ -> false)) {
-            awaitInitialLists();
-            create(
-                    secrets,
-                    "{'metadata':{'name':'late','ownerReferences':[%s]}}"
-                            .formatted(reference(owner)));
-            delete(configMaps, owner, PropagationPolicy.ORPHAN);
-            eventually(() -> lagging.watches().get() > 2 || left(configMaps).isEmpty());
+            delete(configMaps, owner, policy);
+            eventually(() -> lagging.consistentLists().get() > 2 || left(configMaps).isEmpty());
         }
 
         assertThat(left(configMaps)).containsExactly("owner");
     }
 
-    /// Its first watch reports no objects.
-    private record LaggingResource(Resource real, AtomicInteger watches) implements Resource {
+    /// Only its consistent lists have any object.
+    private record LaggingResource(Resource real, AtomicInteger consistentLists)
+            implements Resource {
         @Override
         public ResourceDefinition definition() {
             return real.definition();
@@ -216,7 +219,30 @@ class CascadingDeletionTest extends FailingAdmissionFixture {
 
         @Override
         public ObjectWatch watchStored(String namespace, ListOptions options) {
-            return real.watchStored(watches.getAndIncrement() == 0 ? "empty" : namespace, options);
+            return real.watchStored("empty", options);
+        }
+
+        @Override
+        public ObjectStore stored() {
+            return (ObjectStore)
+                    java.lang.reflect.Proxy.newProxyInstance(
+                            getClass().getClassLoader(),
+                            new Class<?>[] {ObjectStore.class},
+                            (_, method, arguments) ->
+                                    switch (method.getName()) {
+                                        case "mayHave" -> false;
+                                        case "list" ->
+                                                real.stored()
+                                                        .list(
+                                                                ((ListQuery) arguments[0])
+                                                                        .withSelection(
+                                                                                SelectionPredicate
+                                                                                        .NOTHING));
+                                        default -> {
+                                            consistentLists.incrementAndGet();
+                                            yield method.invoke(real.stored(), arguments);
+                                        }
+                                    });
         }
     }
 

@@ -13,7 +13,6 @@ import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.VersionConversion;
 import io.leme.gateway.registry.generic.StoredResource;
 import io.leme.gateway.storage.ObjectWatch;
@@ -191,45 +190,6 @@ class GarbageCollectorTest {
         worker.get().join();
 
         assertThat(attempts).as("at most one for each worker").doesNotHaveDuplicates();
-    }
-
-    @Test
-    void anOwnerWaitsForADependentThatNoWatchHasReported() {
-        new SystemObjectsBootstrap(catalog).run();
-        String owner = create(CONFIG_MAPS, "ConfigMap", "owner", "");
-        Resource secrets = catalog.find(SECRETS).orElseThrow();
-        delete("owner", PropagationPolicy.FOREGROUND);
-        var searches = new AtomicInteger();
-        var lagging =
-                new Resource() {
-                    @Override
-                    public ResourceDefinition definition() {
-                        return secrets.definition();
-                    }
-
-                    @Override
-                    public ObjectWatch watch(String namespace, ListOptions options) {
-                        if (!namespace.isEmpty() && searches.incrementAndGet() == 1) {
-                            createIn("default", SECRETS, "Secret", "late", owner);
-                            GatewayWrites.edit(
-                                    secrets,
-                                    new NamespacedName("default", "late"),
-                                    "",
-                                    each ->
-                                            each.withObject("/metadata/ownerReferences/0")
-                                                    .put("blockOwnerDeletion", true));
-                        }
-                        return secrets.watch(
-                                namespace.isEmpty() ? "elsewhere" : namespace, options);
-                    }
-                };
-        var seen = new ResourceCatalog(List.of(catalog.find(CONFIG_MAPS).orElseThrow(), lagging));
-
-        try (GarbageCollector _ = GarbageCollector.start(seen, _ -> false, _ -> _ -> false)) {
-            eventually(() -> searches.get() > 1 || names(CONFIG_MAPS).isEmpty());
-        }
-
-        assertThat(names(CONFIG_MAPS)).contains("owner");
     }
 
     private final class DeletionHook implements AdmissionPlugin {

@@ -66,9 +66,4 @@ final class DeltaText implements IndirectText {
     public int heldBytes() {
         return ownBytes() + base.shareBytes();
     }
-
-    @Override
-    public boolean isInMemory() {
-        return true;
-    }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.cache.objects;
 
+import io.leme.gateway.storage.ObjectReference;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.codec.ApiObject;
@@ -7,6 +8,8 @@ import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,15 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectSet {
     private static final String NODE_NAME = "spec.nodeName";
 
-    /// The memory of an object beside its text: its name and fields, its entries here, and those in
-    /// the graphs of owners and nodes.
-    public static final long OBJECT_BYTES = 1000;
-
-    /// One eviction ends at any of these, because changes wait for it.
-    private static final int EVICTED_AT_ONCE = 16;
-
-    private static final int FREED_AT_ONCE_BYTES = 256 * 1024;
-    private static final int VISITED_AT_ONCE = 4096;
+    /// The memory of an object beside its text: its name and fields, and its entries here.
+    public static final long OBJECT_BYTES = 600;
 
     private final StoredType type;
     private final MemoryBudget budget;
@@ -34,18 +30,13 @@ public final class ObjectSet {
     private final boolean indexesNodes;
     private final SharedTexts shared = new SharedTexts();
     private final TextTree.Series series = new TextTree.Series();
-    private final Map<String, EntryTree> byNode = new ConcurrentHashMap<>();
+    private final Map<String, EntryTree> byTerm = new ConcurrentHashMap<>();
+    private final Map<String, Long> usage = new ConcurrentHashMap<>();
     private volatile EntryTree entries = EntryTree.EMPTY;
     private volatile long bytes;
-    private volatile long evictableBytes;
 
-    /// The memory of the entries' own texts that can be evicted, and of all others.
+    /// The memory of the entries' own texts.
     private long textBytes;
-
-    private long keptBytes;
-
-    /// The rank at which eviction goes on.
-    private int hand;
 
     private boolean dropped;
 
@@ -58,10 +49,20 @@ public final class ObjectSet {
                 type.definitionKey().isEmpty() && type.fieldLabels().get().contains(NODE_NAME);
     }
 
-    /// The value by which an object is indexed. The object remembers it, so a call before [#put]
-    /// takes that work out of the lock.
-    public String nodeOf(ApiObject object) {
-        return indexesNodes ? object.field(NODE_NAME, type.fields(), series) : "";
+    /// The values by which an object is indexed: its node and its references. Too many objects are
+    /// collectable for that to be one.
+    private List<String> termsOf(ApiObject object) {
+        List<String> terms = new ArrayList<>();
+        if (indexesNodes) {
+            terms.add(NODE_NAME + object.field(NODE_NAME, type.fields(), series));
+        }
+        for (ObjectReference each : ObjectReference.of(object)) {
+            if (!each.equals(ObjectReference.COLLECTABLE)) {
+                terms.add(each.text());
+            }
+        }
+        terms.replaceAll(String::intern);
+        return List.copyOf(terms);
     }
 
     /// Adds or replaces an object, and makes its text compact.
@@ -70,11 +71,11 @@ public final class ObjectSet {
     public synchronized void put(ApiObject object) {
         String path = object.name().path();
         CacheEntry old = entries.find(path);
-        String node = nodeOf(object);
+        List<String> terms = termsOf(object);
         DeltaText delta =
                 mayShare(object) ? shared.add(object, old == null ? null : old.delta()) : null;
         int own = delta == null ? object.heldBytes() : delta.ownBytes();
-        replace(old, new CacheEntry(path, object, delta, node, own));
+        replace(old, new CacheEntry(path, object, delta, terms, own));
     }
 
     /// Lets an object that is not in the set use one of its bases.
@@ -92,89 +93,50 @@ public final class ObjectSet {
         CacheEntry old = entries.find(name.path());
         if (old != null) {
             entries = entries.without(old.path());
-            unindex(old);
-            release(old);
+            release(old, List.of());
             publish();
         }
     }
 
     private void replace(@Nullable CacheEntry old, CacheEntry entry) {
         entries = entries.with(entry);
-        if (indexesNodes) {
-            byNode.put(
-                    entry.node(), byNode.getOrDefault(entry.node(), EntryTree.EMPTY).with(entry));
+        for (String term : entry.terms()) {
+            byTerm.put(term, byTerm.getOrDefault(term, EntryTree.EMPTY).with(entry));
         }
-        count(entry, entry.textBytes());
+        count(entry, 1);
         if (old != null) {
-            if (!old.node().equals(entry.node())) {
-                unindex(old);
-            }
-            release(old);
+            release(old, entry.terms());
         }
         publish();
     }
 
-    private void unindex(CacheEntry old) {
-        byNode.computeIfPresent(
-                old.node(), (_, others) -> others.size() == 1 ? null : others.without(old.path()));
-    }
-
-    private void release(CacheEntry old) {
-        count(old, -old.textBytes());
+    /// @param kept the terms of the entry that has taken its place
+    private void release(CacheEntry old, List<String> kept) {
+        for (String term : old.terms()) {
+            if (!kept.contains(term)) {
+                byTerm.computeIfPresent(
+                        term,
+                        (_, others) -> others.size() == 1 ? null : others.without(old.path()));
+            }
+        }
+        count(old, -1);
         if (old.delta() != null) {
             shared.release(old.delta());
         }
     }
 
-    private void count(CacheEntry entry, int added) {
-        if (isEvictable(entry)) {
-            textBytes += added;
-        } else {
-            keptBytes += added;
-        }
-    }
-
-    private boolean isEvictable(CacheEntry entry) {
-        return policy != TextPolicy.WHOLE
-                && entry.object().hasText()
-                && entry.object().readError() == null;
+    private void count(CacheEntry entry, long sign) {
+        textBytes += sign * entry.textBytes();
+        usage.merge(
+                entry.object().name().namespace(),
+                sign * entry.object().jsonLength(),
+                (had, more) -> had + more == 0 ? null : had + more);
     }
 
     private void publish() {
-        evictableBytes = dropped ? 0 : textBytes + shared.bytes();
-        long total = dropped ? 0 : evictableBytes + keptBytes + OBJECT_BYTES * entries.size();
+        long total = dropped ? 0 : textBytes + shared.bytes() + OBJECT_BYTES * entries.size();
         budget.addResident(total - bytes);
         bytes = total;
-    }
-
-    /// Replaces the next few objects by stubs.
-    ///
-    /// @return the memory that has been freed
-    public synchronized long evict(StoredTexts store) {
-        long before = evictableBytes;
-        int evicted = 0;
-        for (int i = 0; i < Math.min(entries.size(), VISITED_AT_ONCE); i++) {
-            hand = (hand + 1) % entries.size();
-            CacheEntry entry = entries.at(hand);
-            if (isEvictable(entry)) {
-                replace(entry, stubOf(entry, store));
-                if (++evicted == EVICTED_AT_ONCE || before - evictableBytes > FREED_AT_ONCE_BYTES) {
-                    break;
-                }
-            }
-        }
-        return before - evictableBytes;
-    }
-
-    private CacheEntry stubOf(CacheEntry entry, StoredTexts store) {
-        ApiObject object = entry.object();
-        int fieldBytes = 0;
-        for (String label : type.fieldLabels().get()) {
-            fieldBytes += Long.BYTES + object.field(label, type.fields()).length();
-        }
-        ApiObject stub = store.stubOf(object);
-        return new CacheEntry(
-                entry.path(), stub, null, entry.node(), stub.heldBytes() + fieldBytes);
     }
 
     /// Removes the set from the budget, when its owner discards it.
@@ -192,12 +154,37 @@ public final class ObjectSet {
         return new ObjectSnapshot(entries);
     }
 
-    /// All objects that a selection may match, and few others if it names a node.
+    /// All objects that a selection may match, and few others if it names a node or a reference.
     public ObjectSnapshot candidates(SelectionPredicate selection) {
-        Optional<String> node =
-                indexesNodes ? selection.fields().requiredValue(NODE_NAME) : Optional.empty();
+        Optional<String> term =
+                selection
+                        .reference()
+                        .filter(each -> !each.equals(ObjectReference.COLLECTABLE))
+                        .map(ObjectReference::text)
+                        .or(() ->
+                                selection
+                                        .fields()
+                                        .requiredValue(NODE_NAME)
+                                        .filter(_ -> indexesNodes)
+                                        .map(NODE_NAME::concat));
         return new ObjectSnapshot(
-                node.isPresent() ? byNode.getOrDefault(node.get(), EntryTree.EMPTY) : entries);
+                term.isPresent() ? byTerm.getOrDefault(term.get(), EntryTree.EMPTY) : entries);
+    }
+
+    public boolean mayHave(ObjectReference reference) {
+        return reference.equals(ObjectReference.COLLECTABLE)
+                || byTerm.containsKey(reference.text());
+    }
+
+    /// The length of the JSON of the objects of each namespace.
+    public Map<String, Long> usage() {
+        return usage;
+    }
+
+    /// Whether the gateway holds the objects of a type in parsed form too. Most of them decide
+    /// access, and must not wait for the store.
+    public static boolean isConfiguration(GroupResource resource) {
+        return TextPolicy.of(resource) == TextPolicy.WHOLE;
     }
 
     public int size() {
@@ -208,15 +195,9 @@ public final class ObjectSet {
         return bytes;
     }
 
-    /// The part of [#bytes] that eviction can free.
-    public long evictableBytes() {
-        return evictableBytes;
-    }
-
     /// What a cache may do to the texts of a type.
     enum TextPolicy {
         /// The gateway holds these objects in parsed form too, which nothing else counts or bounds.
-        /// Most of them decide access, and must not wait for the store.
         WHOLE,
 
         /// No text is kept beyond the life of its object, or has a size that depends on another

@@ -189,6 +189,10 @@ public final class ObjectValues {
         return stored;
     }
 
+    public ValueTransformer transformer() {
+        return transformer;
+    }
+
     public OwnWrites ownWrites() {
         return ownWrites;
     }

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 /// Threads: one, which calls nothing but [#next] after [#readAhead].
 final class ChunkedRange {
     static final long CHUNK_BYTES = 2 << 20;
+
+    /// Reads each chunk at the revision that is current then.
+    static final long ALWAYS_NEWEST = -1;
+
     private static final int MOST_KEYS = 500;
     private static final int GROWTH = 8;
 
@@ -24,7 +28,7 @@ final class ChunkedRange {
     private long valueBytes;
     private @Nullable BackgroundRead<KeySpace.Found> ahead;
 
-    /// @param revision 0 for the current one
+    /// @param revision 0 for the current one, or [#ALWAYS_NEWEST]
     /// @param valueBytes expected size of a value; positive
     ChunkedRange(KeySpace keys, String from, String end, long revision, long valueBytes) {
         this.keys = keys;
@@ -38,6 +42,11 @@ final class ChunkedRange {
     /// Known after the first chunk.
     long revision() {
         return revision;
+    }
+
+    /// The key at which the next chunk begins.
+    String position() {
+        return next;
     }
 
     /// Starts to read the next chunk. Clients' requests are charged for one, so they don't. Those
@@ -79,7 +88,7 @@ final class ChunkedRange {
     private KeySpace.Found read() {
         while (true) {
             try {
-                return keys.range(next, end, count, revision);
+                return keys.range(next, end, count, Math.max(0, revision));
             } catch (StorageFailure failure) {
                 if (failure.kind() != StorageFailure.Kind.OVERLOADED || count == 1) {
                     throw failure;

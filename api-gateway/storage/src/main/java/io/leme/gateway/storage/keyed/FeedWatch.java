@@ -26,12 +26,22 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     private final StoredType type;
     private final BufferedWatch session;
     private final PageReader pages;
-    private final boolean feedsCache;
+    private final Reader reader;
     private volatile KeySpace.@Nullable Feed feed;
 
-    private FeedWatch(
-            StoredType type, BufferedWatch session, PageReader pages, boolean feedsCache) {
-        this.feedsCache = feedsCache;
+    /// Who reads the watch.
+    enum Reader {
+        CLIENT,
+
+        /// Has the previous states itself.
+        CACHE,
+
+        /// Lacks the previous states, and so can't go on without them.
+        INDEX
+    }
+
+    private FeedWatch(StoredType type, BufferedWatch session, PageReader pages, Reader reader) {
+        this.reader = reader;
         this.pages = pages;
         this.type = type;
         this.session = session;
@@ -55,21 +65,27 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
                     }
                 };
         BufferedWatch session = BufferedWatch.open(query, type.fields(), items, revision, nanoTime);
-        return new FeedWatch(type, session, pages, false).openFeed(keys, revision);
+        return new FeedWatch(type, session, pages, Reader.CLIENT).openFeed(keys, revision);
     }
 
     /// As [io.leme.gateway.storage.ObjectStore#follow].
     static ObjectWatch follow(
-            KeySpace keys, StoredType type, PageReader pages, long after, LongSupplier nanoTime) {
+            KeySpace keys,
+            StoredType type,
+            PageReader pages,
+            long after,
+            Reader reader,
+            LongSupplier nanoTime) {
         WatchQuery query = WatchQuery.everythingAfter(after);
         var session = BufferedWatch.open(query, type.fields(), List.of(), after, nanoTime);
-        return new FeedWatch(type, session, pages, true).openFeed(keys, after);
+        return new FeedWatch(type, session, pages, reader).openFeed(keys, after);
     }
 
     private FeedWatch openFeed(KeySpace keys, long revision) {
         KeySpace.Feed opened = keys.feed(type.keyPrefix(), revision, this);
         feed = opened;
-        Runnable unfollow = feedsCache ? pages.values().ownWrites().follow() : () -> {};
+        Runnable unfollow =
+                reader != Reader.CLIENT ? pages.values().ownWrites().follow() : () -> {};
         session.onEnd(() -> {
             unfollow.run();
             opened.close();
@@ -79,7 +95,7 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
 
     @Override
     public boolean needsPreviousValues() {
-        return !feedsCache;
+        return reader != Reader.CACHE;
     }
 
     @Override
@@ -104,6 +120,12 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
     public boolean isConnected() {
         KeySpace.Feed open = feed;
         return open == null || open.isConnected();
+    }
+
+    @Override
+    public String lineage() {
+        KeySpace.Feed open = feed;
+        return open == null ? "" : open.lineage();
     }
 
     @Override
@@ -139,15 +161,18 @@ final class FeedWatch implements ObjectWatch, KeySpace.Listener {
         ApiObject now = null;
         if (change.after() != null) {
             pages.noteValue(change.after());
-            NewValue own = feedsCache ? values.ownWrites().remove(key, change.after()) : null;
+            NewValue own =
+                    reader != Reader.CLIENT ? values.ownWrites().remove(key, change.after()) : null;
             now =
                     own == null
                             ? values.read(key, change.after(), revision).object()
                             : own.at(revision);
         }
         ApiObject then = null;
-        if (change.before() != null && !feedsCache) {
+        if (change.before() != null && needsPreviousValues()) {
             then = values.read(key, change.before(), revision).object();
+        } else if (reader == Reader.INDEX && !change.created()) {
+            throw ApiErrors.expired("the previous value of " + key + " is compacted");
         }
         // The last state of a deleted object may not have been read, or may have been compacted.
         boolean known = then != null || now != null;

@@ -2,6 +2,7 @@ package io.leme.gateway.storage.keyed;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ChangeFeed;
+import io.leme.gateway.storage.IndexSource;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
@@ -184,7 +185,16 @@ public final class KeyObjectStore implements ObjectStore {
 
     @Override
     public ObjectWatch follow(long revision) {
-        return errors.call("watch", () -> FeedWatch.follow(keys, type, pages, revision, nanoTime));
+        return errors.call(
+                "watch",
+                () ->
+                        FeedWatch.follow(
+                                keys, type, pages, revision, FeedWatch.Reader.CACHE, nanoTime));
+    }
+
+    @Override
+    public IndexSource indexSource() {
+        return new KeyIndexSource(keys, type, pages, errors, nanoTime);
     }
 
     @Override

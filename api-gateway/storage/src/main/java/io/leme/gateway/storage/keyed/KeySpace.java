@@ -96,6 +96,11 @@ public interface KeySpace {
             return true;
         }
 
+        /// For [KeySpace#continues]; empty if it is not known.
+        default String lineage() {
+            return "";
+        }
+
         @Override
         void close();
     }
@@ -108,6 +113,20 @@ public interface KeySpace {
     /// @param limit maximum number of entries; 0 for all
     /// @param revision revision to read; 0 for the most recent, through a quorum
     Found range(String from, String to, long limit, long revision);
+
+    /// Reads those of a few keys that existed at a revision, in the same order.
+    default List<Entry> readAll(List<String> keys, long revision) {
+        return keys.stream()
+                .flatMap(key -> range(key, key + "\0", 1, revision).entries().stream())
+                .toList();
+    }
+
+    /// Whether the store has the history from which a feed had come to a revision.
+    ///
+    /// @param lineage from [Feed#lineage]
+    default boolean continues(String prefix, String lineage, long revision) {
+        return false;
+    }
 
     /// Writes a value if the key's modRevision is `expected` and all guards hold; 0 requires that
     /// the key does not exist.

@@ -3,17 +3,14 @@ package io.leme.gateway.storage.keyed;
 import io.leme.gateway.storage.ContinueToken;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
-import io.leme.gateway.storage.OnUnreadable;
-import io.leme.gateway.storage.ReadErrors;
+import io.leme.gateway.storage.PageContent;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.format.ObjectValues;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.memory.TimeSlice;
 import io.leme.machinery.meta.status.ApiErrors;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -98,40 +95,51 @@ final class PageReader {
 
     private ObjectPage collect(ListQuery query, String scope, String from, long revision) {
         var page = new PageContent(type, query);
-        long largest = largestValueBytes.get();
-        var range =
-                new ChunkedRange(
-                        keys,
-                        from,
-                        KeySpace.endOfPrefix(scope),
-                        revision,
-                        largest == 0 ? UNKNOWN_VALUE_BYTES : largest);
+        SelectionPredicate selection = query.selection();
+        String only = scope + selection.name().orElse("");
+        ChunkedRange range =
+                selection.name().isPresent()
+                                && !selection.namespace().isEmpty()
+                                && from.equals(scope)
+                        ? range(only, only + "\0", revision)
+                        : range(from, KeySpace.endOfPrefix(scope), revision);
         while (true) {
             KeySpace.Found found = range.next(page.wantedKeys());
             long pinned = range.revision();
             long wantedLater = page.wantedKeys() - found.entries().size();
-            if (query.selection().isWholeScope()
+            if (selection.isWholeScope()
                     && wantedLater > 0
                     && found.count() > found.entries().size()) {
                 range.readAhead(wantedLater);
             }
             int seen = 0;
+            var slice = new TimeSlice();
             for (KeySpace.Entry entry : found.entries()) {
                 seen++;
-                noteValue(entry.value());
+                slice.check();
                 if (type.isObjectKey(entry.key())) {
-                    page.offer(
-                            values.read(entry.key(), entry.value(), entry.modRevision()).object());
+                    page.offer(decode(entry));
                 }
                 if (page.isFull() && found.count() > seen) {
                     String lastKey = entry.key().substring(scope.length());
-                    return page.partial(pinned, lastKey, found.count() - seen);
+                    return page.partial(pinned, lastKey, OptionalLong.of(found.count() - seen));
                 }
             }
             if (found.count() <= seen) {
-                return new ObjectPage(pinned, page.items(), "", OptionalLong.empty());
+                return page.last(pinned);
             }
         }
+    }
+
+    ChunkedRange range(String from, String end, long revision) {
+        long largest = largestValueBytes.get();
+        return new ChunkedRange(
+                keys, from, end, revision, largest == 0 ? UNKNOWN_VALUE_BYTES : largest);
+    }
+
+    ApiObject decode(KeySpace.Entry entry) {
+        noteValue(entry.value());
+        return values.read(entry.key(), entry.value(), entry.modRevision()).object();
     }
 
     private static long revision(ReadVersion version) {
@@ -142,65 +150,5 @@ final class PageReader {
         return selection.namespace().isEmpty()
                 ? type.keyPrefix()
                 : type.keyPrefix() + selection.namespace() + "/";
-    }
-
-    /// Collects the objects of one page of a list.
-    private static final class PageContent {
-        /// A page ends at this size, even if it has fewer objects than the client's limit.
-        private static final long PAGE_BYTES = 8 << 20;
-
-        private final StoredType type;
-        private final ListQuery query;
-        private final List<ApiObject> items = new ArrayList<>();
-        private final List<ApiObject.ReadError> unreadable = new ArrayList<>();
-        private long bytes;
-
-        PageContent(StoredType type, ListQuery query) {
-            this.type = type;
-            this.query = query;
-        }
-
-        /// Adds the next object of the range if the query selects it.
-        void offer(ApiObject object) {
-            SelectionPredicate selection = query.selection();
-            ApiObject.ReadError error = object.readError();
-            if (error != null && selection.onUnreadable() == OnUnreadable.FAIL) {
-                if (selection.mayMatch(object.name())) {
-                    unreadable.add(error);
-                }
-            } else if (selection.matches(object, type.fields())) {
-                RequestMemory.charge(object.jsonLength());
-                bytes += object.jsonLength();
-                items.add(object);
-            }
-        }
-
-        /// The most keys that can still be needed.
-        long wantedKeys() {
-            return query.limit() > 0 && query.selection().isWholeScope()
-                    ? query.limit() - items.size()
-                    : Long.MAX_VALUE;
-        }
-
-        boolean isFull() {
-            return unreadable.size() >= ReadErrors.MAX_NAMED
-                    || (query.limit() > 0
-                            && (items.size() >= query.limit() || bytes >= PAGE_BYTES));
-        }
-
-        /// @throws io.leme.machinery.meta.status.ApiException StorageReadError if some may be
-        ///   missing
-        List<ApiObject> items() {
-            ReadErrors.requireNone(type.resource(), unreadable);
-            return items;
-        }
-
-        /// The page, if `left` keys follow it.
-        ObjectPage partial(long revision, String lastKey, long left) {
-            OptionalLong remaining =
-                    query.selection().isWholeScope() ? OptionalLong.of(left) : OptionalLong.empty();
-            String token = ContinueToken.after(revision, lastKey).encode();
-            return new ObjectPage(revision, items(), token, remaining);
-        }
     }
 }

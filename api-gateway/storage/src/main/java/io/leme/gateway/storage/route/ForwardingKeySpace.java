@@ -24,6 +24,16 @@ abstract class ForwardingKeySpace implements KeySpace {
     }
 
     @Override
+    public List<Entry> readAll(List<String> wanted, long revision) {
+        return keys.readAll(wanted, revision);
+    }
+
+    @Override
+    public boolean continues(String prefix, String lineage, long revision) {
+        return keys.continues(prefix, lineage, revision);
+    }
+
+    @Override
     public boolean supportsProgress() {
         return keys.supportsProgress();
     }

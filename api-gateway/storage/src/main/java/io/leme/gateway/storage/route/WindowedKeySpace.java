@@ -2,6 +2,7 @@ package io.leme.gateway.storage.route;
 
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
+import java.util.List;
 import java.util.function.LongSupplier;
 
 /// Treats the revisions before a window as compacted, although the store may keep them as history.
@@ -21,6 +22,12 @@ public final class WindowedKeySpace extends ForwardingKeySpace {
             requireInWindow(revision, from);
         }
         return keys.range(from, to, limit, revision);
+    }
+
+    @Override
+    public List<Entry> readAll(List<String> wanted, long revision) {
+        requireInWindow(revision, wanted.getFirst());
+        return keys.readAll(wanted, revision);
     }
 
     @Override

@@ -44,14 +44,15 @@ public final class CursorWatch extends TimedWatch {
 
     private boolean awaitsStore;
 
-    CursorWatch(WatchedType source, WatchQuery query, List<ApiObject> snapshot, long after) {
+    CursorWatch(
+            WatchedType source, WatchQuery query, @Nullable List<ApiObject> snapshot, long after) {
         super(query, source.nanoTime());
         this.source = source;
         this.selection = query.selection();
         this.endBookmark =
                 query.start() instanceof WatchQuery.Start.WithState start && start.endBookmark();
         this.state =
-                snapshot.isEmpty() && !endBookmark
+                snapshot != null && snapshot.isEmpty() && !endBookmark
                         ? null
                         : new InitialState(query.stateSelection(), snapshot, after);
         this.position = after;

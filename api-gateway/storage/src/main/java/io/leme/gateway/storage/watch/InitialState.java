@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The objects with which a watch begins, all at one revision and in the order of their keys.
 ///
-/// They come from a *snapshot* of the cache. Where that has no texts, and after it was released,
+/// They come from a *snapshot* of the cache. After it was released, and for a type that has none,
 /// they come in *pages* from the store. A page can be released too, and is then read again from the
 /// object after the last one that was taken.
 ///
@@ -35,7 +35,7 @@ final class InitialState {
     /// @param last whether no object follows
     record Page(List<ApiObject> objects, boolean last) {}
 
-    InitialState(SelectionPredicate selection, List<ApiObject> snapshot, long revision) {
+    InitialState(SelectionPredicate selection, @Nullable List<ApiObject> snapshot, long revision) {
         this.selection = selection;
         this.snapshot = snapshot;
         this.revision = revision;
@@ -55,7 +55,7 @@ final class InitialState {
         if (next == null && snapshot != null && takenCount < snapshot.size()) {
             next = snapshot.get(takenCount);
         }
-        if (next == null || !next.hasText()) {
+        if (next == null) {
             return null;
         }
         takenCount++;
@@ -78,24 +78,14 @@ final class InitialState {
 
     /// The read of the next page, for another thread.
     Supplier<Page> nextPage(WatchedType source) {
-        if (snapshot != null) {
-            List<ApiObject> rest = snapshot.subList(takenCount, snapshot.size());
-            return () -> {
-                List<ApiObject> read =
-                        source.texts().load(rest, revision, selection.isWholeScope());
-                return new Page(read, read.size() == rest.size());
-            };
-        }
-        // With selectors, one page could take a scan of the whole type.
         var query =
                 new ListQuery(
-                        SelectionPredicate.namespace(selection.namespace())
-                                .with(selection.onUnreadable()),
+                        selection,
                         new ReadVersion.Exact(revision),
                         PAGE_OBJECTS,
                         taken == null ? "" : selection.tokenAfter(taken, revision));
         return () -> {
-            ObjectPage read = source.store().list(query);
+            ObjectPage read = source.statePages().apply(query);
             return new Page(read.items(), read.continueToken().isEmpty());
         };
     }

@@ -47,6 +47,10 @@ public final class ObjectChange {
         this.revision = revision;
     }
 
+    public NamespacedName name() {
+        return name;
+    }
+
     public long revision() {
         return revision;
     }

@@ -9,6 +9,7 @@ import io.leme.machinery.workqueue.WorkGate;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 
 /// The open watches of one cached type. A change is offered only to those that [WatchIndex] finds.
 ///
@@ -32,9 +33,9 @@ public final class OpenWatches {
         this.index = new WatchIndex(source.type().fields());
     }
 
-    /// @param state delivered first, as ADDED
+    /// @param state delivered first, as ADDED; null to read it in pages
     /// @param after revision of `state`, or the one that the client has
-    public CursorWatch open(WatchQuery query, List<ApiObject> state, long after) {
+    public CursorWatch open(WatchQuery query, @Nullable List<ApiObject> state, long after) {
         var watch = new CursorWatch(source, query, state, after);
         SelectionPredicate selection = query.selection();
         int weight = 1 + index.add(watch, selection) / EDGES_PER_WATCH;
@@ -73,6 +74,13 @@ public final class OpenWatches {
             forEach(watch -> watch.offerGap(after, reached));
             advance(reached);
         }
+    }
+
+    /// Begins at the revision of the first list. Watches from before it read their changes from the
+    /// store.
+    public void beginAt(long reached) {
+        history.skipTo(reached);
+        advance(reached);
     }
 
     /// Restarts at a revision. The watches end with 410, so that their clients list again.

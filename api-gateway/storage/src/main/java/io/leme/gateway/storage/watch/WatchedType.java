@@ -1,9 +1,11 @@
 package io.leme.gateway.storage.watch;
 
+import io.leme.gateway.storage.ListQuery;
+import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectStore;
 import io.leme.gateway.storage.StoredType;
 import io.leme.machinery.codec.ApiObject;
-import java.util.List;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -11,22 +13,14 @@ import java.util.function.UnaryOperator;
 ///
 /// @param store below the cache
 /// @param compact makes a state from the store as small as those of the cache
+/// @param statePages reads a page of an initial state, which may have objects outside of its
+///   selection
 /// @param nanoTime of lifetimes and bookmarks
 public record WatchedType(
         StoredType type,
         ChangeHistory history,
         ObjectStore store,
         UnaryOperator<ApiObject> compact,
-        TextLoader texts,
+        Function<ListQuery, ObjectPage> statePages,
         CatchUp catchUp,
-        LongSupplier nanoTime) {
-    /// Reads the texts of cached objects that have none in memory.
-    @FunctionalInterface
-    public interface TextLoader {
-        /// The first of some objects, at least one, with their texts.
-        ///
-        /// @param revision at which the objects were current
-        /// @param contiguous whether they had no other keys between them
-        List<ApiObject> load(List<ApiObject> objects, long revision, boolean contiguous);
-    }
-}
+        LongSupplier nanoTime) {}

@@ -63,7 +63,7 @@ class ObjectSetTest {
             put(pods, pod);
         }
 
-        assertThat(pods.evictableBytes()).isLessThan(200 * SPEC_BYTES / 12);
+        assertThat(pods.bytes() - 200 * ObjectSet.OBJECT_BYTES).isLessThan(200 * SPEC_BYTES / 12);
     }
 
     @Test
@@ -93,19 +93,18 @@ class ObjectSetTest {
             put(secrets, TestPods.pod(new NamespacedName("a", "s-" + i), 1, ""));
         }
 
-        assertThat(pods.evictableBytes()).isGreaterThan(5 * SPEC_BYTES);
-        assertThat(secrets.evictableBytes()).isGreaterThan(5 * SPEC_BYTES);
+        assertThat(pods.bytes()).isGreaterThan(5 * SPEC_BYTES);
+        assertThat(secrets.bytes()).isGreaterThan(5 * SPEC_BYTES);
     }
 
     @Test
-    void rolesStayWholeAndInMemory() throws IOException {
+    void rolesStayWhole() throws IOException {
         var roles = new ObjectSet(TestPods.type("rbac.authorization.k8s.io", "roles"), budget);
         for (int i = 0; i < 5; i++) {
             put(roles, TestPods.pod(new NamespacedName("a", "r-" + i), 1, ""));
         }
 
         assertThat(roles.bytes()).isGreaterThan(5 * SPEC_BYTES);
-        assertThat(roles.evictableBytes()).isZero();
     }
 
     private ApiObject put(ObjectSet set, ObjectNode pod) throws IOException {

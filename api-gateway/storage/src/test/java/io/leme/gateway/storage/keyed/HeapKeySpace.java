@@ -31,6 +31,18 @@ public final class HeapKeySpace implements KeySpace {
     private @Nullable String delayedPrefix;
     private Runnable meanwhile = () -> {};
 
+    private volatile String lineage = "first";
+
+    /// The store has another past from now on, as after a restore.
+    public void replaceLineage() {
+        lineage += " restored";
+    }
+
+    @Override
+    public boolean continues(String prefix, String seen, long reached) {
+        return seen.equals(lineage);
+    }
+
     /// Forgets the history before a revision; feeds that still need it end.
     public synchronized void compact(long upTo) {
         compacted = upTo;
@@ -268,6 +280,11 @@ public final class HeapKeySpace implements KeySpace {
                 listener.onEnd(why);
                 return false;
             });
+        }
+
+        @Override
+        public String lineage() {
+            return lineage;
         }
 
         @Override

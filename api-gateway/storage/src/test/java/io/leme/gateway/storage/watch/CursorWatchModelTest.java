@@ -163,7 +163,9 @@ class CursorWatchModelTest {
                                         : new WatchQuery.Start.After(start),
                                 false,
                                 Duration.ofHours(1));
-                watch = pods.watches.open(query, state, start);
+                watch =
+                        pods.watches.open(
+                                query, withState && random.nextInt(4) == 0 ? null : state, start);
                 watch.whenReady(ready::release);
             }
 
@@ -172,8 +174,7 @@ class CursorWatchModelTest {
                 for (Write each : pods.stateAt(start).values()) {
                     if (selector.selects(each.after())) {
                         ApiObject object = each.after().at(each.revision());
-                        state.add(
-                                random.nextInt(4) == 0 ? WatchedPods.withoutText(object) : object);
+                        state.add(object);
                         expected.add(
                                 new Event(start, text("ADDED", each.after().at(each.revision()))));
                     }

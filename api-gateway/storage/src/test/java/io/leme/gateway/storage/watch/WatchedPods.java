@@ -2,15 +2,11 @@ package io.leme.gateway.storage.watch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectStore;
-import io.leme.gateway.storage.ReadVersion;
-import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
 import io.leme.gateway.storage.keyed.HeapKeySpace;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.compact.IndirectText;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
@@ -72,20 +68,6 @@ final class WatchedPods implements AutoCloseable {
         }
     }
 
-    /// The text of an object that the cache has left to the store.
-    private record Elsewhere(int length, int heldBytes, boolean isInMemory)
-            implements IndirectText {
-        @Override
-        public byte[] read() {
-            throw new AssertionError("a reader would wait for the store");
-        }
-
-        @Override
-        public byte[] labels() {
-            return read();
-        }
-    }
-
     WatchedPods(long readBackBytes) {
         catchUp = new CatchUp(readBackBytes, nanos::get);
         watches =
@@ -95,25 +77,11 @@ final class WatchedPods implements AutoCloseable {
                                 history,
                                 store,
                                 each -> each,
-                                this::texts,
+                                store::list,
                                 catchUp,
                                 nanos::get),
                         _ -> {});
         watches.restartAt(keys.revision());
-    }
-
-    private List<ApiObject> texts(List<ApiObject> objects, long revision, boolean contiguous) {
-        List<NamespacedName> names = objects.stream().limit(2).map(ApiObject::name).toList();
-        var all =
-                new ListQuery(
-                        SelectionPredicate.EVERYTHING, new ReadVersion.Exact(revision), 0, "");
-        return store.list(all).items().stream()
-                .filter(each -> names.contains(each.name()))
-                .toList();
-    }
-
-    static ApiObject withoutText(ApiObject object) {
-        return object.withText(new Elsewhere(object.jsonLength(), 0, false));
     }
 
     void put(Pod pod) {

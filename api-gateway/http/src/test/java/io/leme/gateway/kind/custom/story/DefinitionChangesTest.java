@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Custom objects outlive the changes of their definition. In schemas, `$` is that of a string.
 class DefinitionChangesTest {
@@ -127,7 +129,7 @@ class DefinitionChangesTest {
     }
 
     @Test
-    void aWatchEndsWithTheSpecOfItsDefinitionAndIsNotResumed() {
+    void aWatchEndsWithTheSpecOfItsDefinitionAndIsNotResumedIfObjectsChange() {
         define("'a':$");
         Supplier<Answer> watch = server.open("GET", things("v1") + "?watch=1", JSON, "");
         labelDefinition();
@@ -135,7 +137,7 @@ class DefinitionChangesTest {
         assertThat(names("v1", "")).containsExactly("a");
 
         storage = "v2";
-        define("'a':$", "'a':$");
+        define("'a':$," + BLUE, "'a':$," + BLUE);
         create("v1", "b", "{}");
         assertThat(names("v1", "")).containsExactly("a", "b");
 
@@ -145,6 +147,36 @@ class DefinitionChangesTest {
                 .doesNotContain("/v2");
         assertThat(get("v1", "?watch=1&resourceVersion=" + revision).at("/object/code").asInt())
                 .isEqualTo(410);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    'a':{'type':'string','maxLength':5,'description':'d'} | true
+                    'a':$,'new':$                                         | true
+                    'a':{'type':'string','default':'d'}                   | true
+                    'a':$,'hidden':$                                      | false
+                    'a':$,'new':{'type':'string','default':'d'}           | false
+                    'other':$                                             | false
+                    """)
+    void aWatchResumesAfterAChangeThatLeavesTheObjectsAsTheyAre(String fields, boolean resumes) {
+        define("'a':$,'hidden':$");
+        create("v1", "a", "{'a':'1','hidden':'h'}");
+        define("'a':$");
+        String revision = get("v1", "").at("/metadata/resourceVersion").asText();
+
+        define(fields);
+        Supplier<Answer> watch =
+                server.open("GET", things("v1") + "?watch=1&resourceVersion=" + revision, JSON, "");
+        create("v1", "b", "{}");
+        // The first event after the next change ends the watch.
+        define(fields);
+        create("v1", "c", "{}");
+
+        assertThat(watch.get().body()).hasLineCount(1).contains(resumes ? "ADDED" : "410");
     }
 
     @Test

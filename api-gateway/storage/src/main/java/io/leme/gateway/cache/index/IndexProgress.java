@@ -1,0 +1,65 @@
+package io.leme.gateway.cache.index;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+
+/// How far an index has come. It is written with every change.
+///
+/// Threads: the lock of its [TypeIndex] guards changes; any thread reads.
+@SuppressWarnings("NonAtomicVolatileUpdate")
+final class IndexProgress {
+    private static final int NUMBERS = 5;
+
+    /// It has every change up to this revision.
+    volatile long revision;
+
+    /// It does not answer for revisions before this one.
+    volatile long oldest;
+
+    volatile long objects;
+    volatile long unreadable;
+
+    /// The keys that the scan has yet to read; 0 when it is complete, and -1 before it has begun.
+    volatile long remaining = -1;
+
+    /// The path at which the scan goes on.
+    volatile String position = "";
+
+    /// The path of the last change; empty if there was none.
+    volatile String changed = "";
+
+    static IndexProgress decode(byte[] value) {
+        ByteBuffer in = ByteBuffer.wrap(value);
+        var progress = new IndexProgress();
+        progress.revision = in.getLong();
+        progress.oldest = in.getLong();
+        progress.objects = in.getLong();
+        progress.unreadable = in.getLong();
+        progress.remaining = in.getLong();
+        byte[] position = new byte[in.getInt()];
+        in.get(position);
+        progress.position = IndexKeys.text(position, 0);
+        progress.changed = IndexKeys.text(value, in.position());
+        return progress;
+    }
+
+    byte[] encode() {
+        byte[] next = position.getBytes(StandardCharsets.UTF_8);
+        byte[] last = changed.getBytes(StandardCharsets.UTF_8);
+        return ByteBuffer.allocate(NUMBERS * Long.BYTES + Integer.BYTES + next.length + last.length)
+                .putLong(revision)
+                .putLong(oldest)
+                .putLong(objects)
+                .putLong(unreadable)
+                .putLong(remaining)
+                .putInt(next.length)
+                .put(next)
+                .put(last)
+                .array();
+    }
+
+    void count(int addedObjects, int addedUnreadable) {
+        objects += addedObjects;
+        unreadable += addedUnreadable;
+    }
+}

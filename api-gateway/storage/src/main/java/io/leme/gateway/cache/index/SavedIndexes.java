@@ -1,0 +1,155 @@
+package io.leme.gateway.cache.index;
+
+import io.leme.gateway.cache.index.IndexKeys.Table;
+import io.leme.gateway.cache.rocksdb.IndexDatabase;
+import io.leme.gateway.cache.rocksdb.IndexFolder;
+import io.leme.gateway.storage.IndexSource;
+import io.leme.gateway.storage.StoredType;
+import io.leme.gateway.storage.ValueTransformer;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Creates, finds and deletes the index of one type in the database.
+///
+/// Threads: one at a time. Methods may throw [IndexFailure], and what the store or a key service
+/// throws.
+record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
+    private static final Logger LOG = LoggerFactory.getLogger(SavedIndexes.class);
+
+    /// Replaces the saved index by an empty one.
+    TypeIndex create() {
+        var random = new SecureRandom();
+        byte[] seed = new byte[IndexHeader.SEED_BYTES];
+        random.nextBytes(seed);
+        var header =
+                new IndexHeader(
+                        new IndexKeys(random.nextLong(Long.MAX_VALUE)),
+                        seal(seed),
+                        type.fieldLabels().get());
+        delete();
+        IndexDatabase database = folder.database();
+        database.write(batch -> batch.put(IndexKeys.header(type), header.encode()));
+        return new TypeIndex(database, header.keys(), new IndexTerms(seed, type, header.fields()));
+    }
+
+    void delete() {
+        IndexDatabase database = folder.database();
+        byte[] header = database.get(IndexKeys.header(type));
+        if (header != null) {
+            IndexKeys keys = IndexHeader.keysOf(header);
+            database.write(batch -> {
+                batch.delete(IndexKeys.header(type), null);
+                batch.delete(keys.of(Table.PROGRESS, ""), keys.endOf(Table.MARKS));
+            });
+        }
+    }
+
+    /// The index that an earlier gateway has left, if it can be continued. Else it is deleted.
+    ///
+    /// @param current revision of the store
+    Optional<TypeIndex> find(LongSupplier current) {
+        if (!folder.exists()) {
+            return Optional.empty();
+        }
+        IndexDatabase database = folder.database();
+        byte[] saved = database.get(IndexKeys.header(type));
+        if (saved == null) {
+            return Optional.empty();
+        }
+        Optional<TypeIndex> index =
+                IndexHeader.decode(saved)
+                        .flatMap(header ->
+                                unseal(database, header)
+                                        .map(seed -> new IndexTerms(seed, type, header.fields()))
+                                        .map(terms ->
+                                                new TypeIndex(database, header.keys(), terms)));
+        Optional<String> obstacle =
+                index.isEmpty()
+                        ? Optional.of("its format or its encryption has changed")
+                        : obstacle(index.get(), current.getAsLong());
+        obstacle.ifPresent(why -> {
+            LOG.info("The index of {} can't be continued, because {}.", type.resource(), why);
+            delete();
+        });
+        return index.filter(_ -> obstacle.isEmpty());
+    }
+
+    private Optional<String> obstacle(TypeIndex index, long current) {
+        IndexProgress progress = index.progress;
+        if (progress.unreadable > 0) {
+            return Optional.of("values that could not be read may be readable now");
+        }
+        if (index.lineage().isEmpty()) {
+            return Optional.of("it has no lineage of the store");
+        }
+        try {
+            return Math.max(progress.revision, progress.oldest) <= current
+                            && source.continues(index.lineage(), progress.revision)
+                            && agreesWithStore(index)
+                    ? Optional.empty()
+                    : Optional.of("the store has another history");
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.EXPIRED);
+            return Optional.of("the changes since are compacted");
+        }
+    }
+
+    /// Compares the number of objects and the last change, because etcd has no lineage that would
+    /// reveal a restore.
+    private boolean agreesWithStore(TypeIndex index) {
+        IndexProgress progress = index.progress;
+        long stored = source.count(progress.revision);
+        if (index.isComplete()
+                && progress.revision >= progress.oldest
+                && stored != progress.objects) {
+            return false;
+        }
+        return progress.changed.isEmpty()
+                || index.row(progress.changed).version()
+                        == source.read(List.of(progress.changed), progress.revision).stream()
+                                .mapToLong(ApiObject::resourceVersion)
+                                .sum();
+    }
+
+    /// Encrypts the seed of an index with the present key.
+    ///
+    /// @return false if the index has to be built again
+    boolean reseal(TypeIndex index) {
+        return Optional.ofNullable(index.database.get(IndexKeys.header(type)))
+                .flatMap(IndexHeader::decode)
+                .flatMap(header -> unseal(index.database, header))
+                .isPresent();
+    }
+
+    /// Empty also if the seed was on the disk in clear, and the type is encrypted now.
+    private Optional<byte[]> unseal(IndexDatabase database, IndexHeader header) {
+        ValueTransformer.Plain seed;
+        try {
+            seed = source.transformer().fromStorage(IndexHeader.seedKey(type), header.sealedSeed());
+        } catch (IOException unknownKey) {
+            return Optional.empty();
+        }
+        if (seed.value().length != IndexHeader.SEED_BYTES
+                || (seed.stale() && Arrays.equals(seed.value(), header.sealedSeed()))) {
+            return Optional.empty();
+        }
+        if (seed.stale()) {
+            var sealed = new IndexHeader(header.keys(), seal(seed.value()), header.fields());
+            database.write(batch -> batch.put(IndexKeys.header(type), sealed.encode()));
+        }
+        return Optional.of(seed.value());
+    }
+
+    private byte[] seal(byte[] seed) {
+        return source.transformer().toStorage(IndexHeader.seedKey(type), seed.clone());
+    }
+}

@@ -1,0 +1,71 @@
+package io.leme.gateway.storage;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.text.JsonCursor;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/// Something that objects refer to or have in common. The gateway's own controllers select by it,
+/// as clients do by labels, so that they need no copy of the objects.
+public record ObjectReference(String text) {
+    /// Has an owner or is being deleted, and so may be work for the garbage collector.
+    public static final ObjectReference COLLECTABLE = new ObjectReference("collectable");
+
+    /// The only reference of a value that can't be read.
+    public static final ObjectReference UNREADABLE = new ObjectReference("unreadable");
+
+    public static ObjectReference owner(String uid) {
+        return new ObjectReference("owner " + uid);
+    }
+
+    /// The claim to which a persistent volume is bound.
+    public static ObjectReference claim(String namespace, String name) {
+        return new ObjectReference("claim " + namespace + "/" + name);
+    }
+
+    /// The references of an object, each once.
+    public static List<ObjectReference> of(ApiObject object) {
+        if (object.readError() != null) {
+            return List.of(UNREADABLE);
+        }
+        Set<ObjectReference> found = new LinkedHashSet<>();
+        var cursor = new JsonCursor(object.json(), 0);
+        boolean hasMetadata = cursor.find("metadata") && cursor.enter('{');
+        while (hasMetadata && cursor.nextField()) {
+            switch (cursor.string()) {
+                case "ownerReferences" -> addOwners(cursor, found);
+                case "deletionTimestamp" -> {
+                    if (cursor.scalar().isTextual()) {
+                        found.add(COLLECTABLE);
+                    }
+                }
+                default -> cursor.skip();
+            }
+        }
+        cursor.moveTo(0);
+        if (object.name().namespace().isEmpty()
+                && cursor.find("kind")
+                && cursor.scalar().asText("").equals("PersistentVolume")) {
+            JsonNode claim = object.view().at("/spec/claimRef");
+            found.add(claim(claim.path("namespace").asText(""), claim.path("name").asText("")));
+        }
+        return List.copyOf(found);
+    }
+
+    private static void addOwners(JsonCursor cursor, Set<ObjectReference> found) {
+        boolean isList = cursor.enter('[');
+        while (isList && cursor.nextElement()) {
+            found.add(COLLECTABLE);
+            boolean isObject = cursor.enter('{');
+            while (isObject && cursor.nextField()) {
+                if (cursor.string().equals("uid")) {
+                    found.add(owner(cursor.scalar().asText("")));
+                } else {
+                    cursor.skip();
+                }
+            }
+        }
+    }
+}

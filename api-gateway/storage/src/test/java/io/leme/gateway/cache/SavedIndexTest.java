@@ -1,0 +1,177 @@
+package io.leme.gateway.cache;
+
+import static io.leme.fixtures.Eventually.eventually;
+import static io.leme.gateway.storage.StorageSamples.selection;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.leme.common.file.DurableFiles;
+import io.leme.gateway.storage.ListQuery;
+import io.leme.gateway.storage.ReadVersion;
+import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// What a gateway makes of the index that an earlier one has left.
+class SavedIndexTest {
+    private static final int PODS = 300;
+
+    @AutoClose private final LargePods pods = new LargePods();
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void leaveAnIndex() {
+        pods.fill(PODS);
+        pods.start(folder);
+        pods.awaitIndex();
+        pods.put("n0/p0", "\"app\":\"application-3\"", "", "");
+        pods.assertSelectorsAreRight();
+        pods.close();
+        pods.delete("n0/p3");
+        pods.put("n1/p4", "\"app\":\"application-3\"", "machine-2", "");
+    }
+
+    @Test
+    void itIsContinuedWithTheChangesSince() {
+        restart();
+
+        assertThat(pods.scanned).hasValue(0);
+    }
+
+    @Test
+    void noReadShowsTheStateFromBeforeTheStart() {
+        pods.start(folder);
+
+        assertThat(pods.cache.get(new NamespacedName("n0", "p3"), new ReadVersion.Any())).isEmpty();
+        assertThat(
+                        pods.cache
+                                .list(
+                                        new ListQuery(
+                                                selection("", "app=application-3", ""),
+                                                new ReadVersion.Any(),
+                                                0,
+                                                ""))
+                                .resourceVersion())
+                .isEqualTo(pods.keys.revision());
+    }
+
+    @Test
+    void itIsBuiltAgainIfThoseChangesAreCompacted() {
+        pods.keys.compact(pods.keys.revision());
+
+        assertIsBuiltAgain();
+    }
+
+    @Test
+    void itIsBuiltAgainForAnotherLineage() {
+        pods.keys.replaceLineage();
+
+        assertIsBuiltAgain();
+    }
+
+    @Test
+    void itIsBuiltAgainForAStoreWithoutLineageThatHasOtherObjects() {
+        try (var other = new LargePods()) {
+            other.fill(PODS);
+            other.put("n1/p1", "", "", "");
+            other.start(folder);
+            other.awaitIndex();
+
+            other.assertSelectorsAreRight();
+            assertThat(other.scanned.get()).isGreaterThanOrEqualTo(PODS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CURRENT", "MANIFEST", ".log", ".sst"})
+    void noDamageLeadsToAWrongList(String damaged) throws IOException {
+        restart();
+        pods.close();
+        List<Path> files =
+                files().stream()
+                        .filter(each -> each.getFileName().toString().contains(damaged))
+                        .toList();
+        assertThat(files).isNotEmpty();
+        for (Path file : files) {
+            byte[] bytes = Files.readAllBytes(file);
+            for (int i = bytes.length / 4; i < bytes.length / 2; i += 200) {
+                bytes[i] ^= 1;
+            }
+            Files.write(file, bytes);
+        }
+
+        pods.start(folder);
+
+        eventually(() -> isServed(selection("", "app=application-3", "")));
+        pods.awaitIndex();
+        pods.assertSelectorsAreRight();
+    }
+
+    @Test
+    void aGatewayWorksWithoutAWritableFolder() throws IOException {
+        pods.start(Files.createFile(folder.resolve("file")).resolve("index"));
+        pods.awaitIndex();
+
+        pods.assertSelectorsAreRight();
+    }
+
+    @Test
+    void aSecondGatewayLeavesTheIndexOfTheFirstAlone() {
+        restart();
+        try (var other = new LargePods()) {
+            other.fill(20);
+            other.start(folder);
+            other.awaitIndex();
+            other.assertSelectorsAreRight();
+        }
+        pods.close();
+
+        restart();
+        assertThat(pods.scanned).hasValue(0);
+    }
+
+    @Test
+    void itHasNoLabelOrFieldInClear() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (Path file : files()) {
+            all.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+        }
+
+        assertThat(all).contains("n1/p10").doesNotContain("application-", "machine-");
+    }
+
+    private boolean isServed(SelectionPredicate selection) {
+        try {
+            return !pods.cache.list(ListQuery.mostRecent(selection)).items().isEmpty();
+        } catch (ApiException notYet) {
+            notYet.throwUnless(StatusReason.TOO_MANY_REQUESTS);
+            return false;
+        }
+    }
+
+    private List<Path> files() throws IOException {
+        return DurableFiles.tree(folder).stream().filter(Files::isRegularFile).toList();
+    }
+
+    private void assertIsBuiltAgain() {
+        restart();
+        assertThat(pods.scanned).hasValue(PODS - 1);
+    }
+
+    private void restart() {
+        pods.start(folder);
+        pods.awaitIndex();
+        pods.assertSelectorsAreRight();
+    }
+}
