@@ -144,8 +144,8 @@ class LargeKindsTest {
     private void put(String name, String color, String data) {
         String json =
                 """
-                {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"%s","namespace":"default",\
-                "labels":{"color":"%s"}},"data":{"k":"%s"}}\
+                {"kind":"ConfigMap","apiVersion":"v1","metadata":{"name":"%s",\
+                "namespace":"default","labels":{"color":"%s"}},"data":{"k":"%s"}}\
                 """
                         .formatted(name, color, data);
         store.client().kv().put(utf8("/registry/configmaps/default/" + name), utf8(json));

@@ -35,7 +35,7 @@ public final class HeapKeySpace implements KeySpace {
 
     /// The store has another past from now on, as after a restore.
     public void replaceLineage() {
-        lineage += " restored";
+        lineage = "restored";
     }
 
     @Override
