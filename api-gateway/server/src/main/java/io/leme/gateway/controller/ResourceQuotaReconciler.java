@@ -208,12 +208,17 @@ final class ResourceQuotaReconciler {
                         : new ReadVersion.Any();
         Set<GroupResource> counted = new HashSet<>();
         return catalogs.get().all().stream()
-                .filter(each ->
-                        each.form().isPresent()
-                                && ResourceQuotaController.isCounted(each.definition()))
+                .filter(each -> each.form().isPresent() && takesBytes(each.definition()))
                 .filter(each -> counted.add(each.definition().resource().groupResource()))
                 .mapToLong(each -> each.stored().bytesIn(namespace, version))
                 .sum();
+    }
+
+    /// Events are not watched, so their bytes are freed by the next recalculation for another
+    /// reason. Those of `events.k8s.io` are the same objects.
+    private static boolean takesBytes(ResourceDefinition definition) {
+        return ResourceQuotaController.isCounted(definition)
+                || definition.resource().groupResource().equals(new GroupResource("", "events"));
     }
 
     /// A kind that can't be listed, such as one whose conversion webhook is down, does not hold up

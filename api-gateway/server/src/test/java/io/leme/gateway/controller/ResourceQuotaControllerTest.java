@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -127,6 +128,45 @@ class ResourceQuotaControllerTest {
                                         .stored()
                                         .bytesIn(NAMESPACE, new ReadVersion.MostRecent()));
         create("secrets", map.formatted("s", "eHh4".repeat(1500)), WriteOptions.DEFAULT);
+    }
+
+    @Test
+    void aStatusGrowsUpToTwiceTheLimitOfBytes() {
+        quota("{'hard':{'leme.io/object-bytes':'10Ki'}}");
+        pod("a", "{}");
+        pod("b", "{}");
+        BiConsumer<String, Integer> report =
+                (pod, bytes) ->
+                        GatewayWrites.edit(
+                                resource("pods"),
+                                new NamespacedName(NAMESPACE, pod),
+                                "status",
+                                each ->
+                                        each.withObject("/status")
+                                                .put("message", "x".repeat(bytes)));
+
+        report.accept("a", 12_000);
+
+        assertThatThrownBy(() -> report.accept("b", 12_000)).hasMessageContaining("exceeded quota");
+        assertThatThrownBy(() -> pod("c", "{}")).hasMessageContaining("exceeded quota");
+    }
+
+    @Test
+    void eventsAreChargedForTheirBytesOnly() {
+        quota("{'hard':{'leme.io/object-bytes':'10Ki','count/events':'0'}}");
+        String event =
+                "{'metadata':{'name':'%s'},'involvedObject':{'namespace':'default'},'message':'%s'}";
+        create("events", event.formatted("a", "x".repeat(6000)), WriteOptions.DEFAULT);
+        reconciler.recalculate(NAMESPACE);
+        reconciler.recalculate(NAMESPACE);
+
+        assertThat(used().path("leme.io/object-bytes").asLong()).isBetween(6000L, 9000L);
+        assertThatThrownBy(() ->
+                        create(
+                                "events",
+                                event.formatted("b", "x".repeat(6000)),
+                                WriteOptions.DEFAULT))
+                .hasMessageContaining("exceeded quota: q, requested: leme.io/object-bytes=");
     }
 
     @Test

@@ -4,15 +4,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.ObjectMeta;
+import java.math.BigDecimal;
 
-/// The quota resource for the length of the JSON of all objects in a namespace, except events and
-/// quotas. Scopes do not apply to it.
+/// The quota resource for the length of the JSON of all objects in a namespace, except its quotas.
+/// Scopes do not apply to it.
 public final class ObjectBytes {
     public static final String NAME = "leme.io/object-bytes";
-
-    /// Up to this length a status is written, and a terminating object changed, also in a namespace
-    /// that is full. Kubelets and finalizers could not finish their work otherwise.
-    private static final int EXEMPT_BYTES = 64 * 1024;
 
     private ObjectBytes() {}
 
@@ -28,9 +25,16 @@ public final class ObjectBytes {
         if (old == null) {
             return request.subresource().isEmpty() ? bytes : 0;
         }
-        boolean exempt =
-                bytes <= EXEMPT_BYTES
+        return Math.max(0, bytes - JsonText.compact(old).length);
+    }
+
+    /// The usage up to which a request is admitted. A status and a terminating object may grow to
+    /// twice the limit, because kubelets and finalizers have to finish in a full namespace too.
+    static BigDecimal ceiling(AdmissionRequest request, BigDecimal limit) {
+        ObjectNode old = request.oldObject();
+        boolean finishing =
+                old != null
                         && (!request.subresource().isEmpty() || ObjectMeta.of(old).isTerminating());
-        return exempt ? 0 : Math.max(0, bytes - JsonText.compact(old).length);
+        return finishing ? limit.add(limit) : limit;
     }
 }

@@ -48,7 +48,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     private static final Set<GroupResource> CHARGED_ON_UPDATE =
             Set.of(ResourceUsage.SERVICES, ResourceUsage.CLAIMS);
 
-    /// Events are not counted.
+    /// Events count only for [ObjectBytes].
     private static final Set<GroupResource> EVENTS =
             Set.of(new GroupResource("", "events"), new GroupResource("events.k8s.io", "events"));
 
@@ -78,7 +78,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
     public List<WriteGuard> reserve(AdmissionRequest request) {
         GroupResource resource = request.resource().groupResource();
         ObjectNode object = request.object();
-        if (object == null || !mayCount(request)) {
+        if (object == null || request.namespace().isEmpty()) {
             return List.of();
         }
         List<ObjectNode> all = objects.all(QUOTAS, request.namespace());
@@ -146,14 +146,9 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
 
     @Override
     public void writeAbandoned(AdmissionRequest request) {
-        if (mayCount(request) && !request.dryRun()) {
+        if (!request.namespace().isEmpty() && !request.dryRun()) {
             recount.accept(request.namespace());
         }
-    }
-
-    private static boolean mayCount(AdmissionRequest request) {
-        return !request.namespace().isEmpty()
-                && !EVENTS.contains(request.resource().groupResource());
     }
 
     /// Whether a request may use more of a resource that Kubernetes has.
@@ -164,7 +159,7 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
                         && (request.operation() == AdmissionRequest.Operation.CREATE
                                 || CHARGED_ON_UPDATE.contains(resource)
                                 || setsDeadline(request));
-        return written || PodAdmission.isResize(request);
+        return (written && !EVENTS.contains(resource)) || PodAdmission.isResize(request);
     }
 
     private static boolean setsDeadline(AdmissionRequest request) {
@@ -237,8 +232,10 @@ public final class ResourceQuotaAdmission implements AdmissionPlugin {
         for (String name : limited) {
             BigDecimal sum = Quantity.amountOrZero(used.path(name)).add(amount(wanted, name));
             sums.put(name, ResourceAmounts.text(sum, hard.path(name).asText("")));
-            if (sum.compareTo(Quantity.amountOrZero(hard.path(name))) > 0
-                    && !isZero(wanted, name)) {
+            BigDecimal limit = Quantity.amountOrZero(hard.path(name));
+            BigDecimal ceiling =
+                    name.equals(ObjectBytes.NAME) ? ObjectBytes.ceiling(request, limit) : limit;
+            if (sum.compareTo(ceiling) > 0 && !isZero(wanted, name)) {
                 exceeded.add(name);
             }
         }
