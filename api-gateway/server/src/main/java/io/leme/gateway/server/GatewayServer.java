@@ -259,6 +259,7 @@ public final class GatewayServer implements AutoCloseable {
 
         api.awaitReady();
         ready.set(true);
+        caches.startScans();
         flowConfig.awaitFirstAttempt();
         return extension;
     }

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -121,7 +122,9 @@ record StorageStage(
                 shared ? IndexSettings.Threshold.FULL_HEAP : IndexSettings.Threshold.LARGE_TYPE;
         boolean caches = storage.cachesObjects() && !Boolean.getBoolean(ALL_LARGE_PROPERTY);
         return new IndexSettings(
-                storage.indexFolder(), caches ? usual : IndexSettings.Threshold.NONE);
+                storage.indexFolder(),
+                caches ? usual : IndexSettings.Threshold.NONE,
+                new CountDownLatch(1));
     }
 
     private static StorageFormat format(

@@ -104,6 +104,11 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return filled;
     }
 
+    /// Lets the scans of large types begin; see [IndexSettings#started].
+    public void startScans() {
+        largeTypes.settings().started().countDown();
+    }
+
     /// Confirms that the caches of some types have all that was written before the call.
     ///
     /// @return false if one of them lags

@@ -5,11 +5,14 @@ import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 
 /// Which types leave the heap, and where their indexes are.
 ///
 /// @param folder empty to keep the indexes in native memory
-public record IndexSettings(Optional<Path> folder, Threshold threshold) {
+/// @param started counted down when the gateway is ready. Scans wait for it, because they would
+///   take the processors from its start.
+public record IndexSettings(Optional<Path> folder, Threshold threshold, CountDownLatch started) {
     /// For caches whose types stay on the heap while it has room.
     public static final IndexSettings IN_MEMORY =
             new IndexSettings(Optional.empty(), Threshold.FULL_HEAP);
@@ -30,6 +33,11 @@ public record IndexSettings(Optional<Path> folder, Threshold threshold) {
 
         /// At once.
         NONE
+    }
+
+    /// With scans that begin at once.
+    public IndexSettings(Optional<Path> folder, Threshold threshold) {
+        this(folder, threshold, new CountDownLatch(0));
     }
 
     /// The most memory that the objects of a type may take on the heap; negative for none.

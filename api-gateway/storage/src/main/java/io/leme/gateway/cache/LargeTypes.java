@@ -23,6 +23,9 @@ record LargeTypes(IndexSettings settings, MemoryBudget budget, IndexFolder folde
     /// Objects without an index yet.
     IndexedObjects open(StoredType type, IndexSource source, ExponentialBackoff backoff) {
         return new IndexedObjects(
-                type, source, new IndexKeeper(folder, type, source, backoff), hot);
+                type,
+                source,
+                new IndexKeeper(folder, type, source, backoff, settings.started()),
+                hot);
     }
 }

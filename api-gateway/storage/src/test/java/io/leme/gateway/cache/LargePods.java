@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -49,6 +50,9 @@ final class LargePods implements AutoCloseable {
     /// Runs before each of those ranges.
     volatile Runnable beforeRange = () -> {};
 
+    /// For which the scans of the next gateway wait.
+    CountDownLatch started = new CountDownLatch(0);
+
     MemoryBudget budget;
     CachedObjectStores stores;
     ObjectStore cache;
@@ -65,7 +69,7 @@ final class LargePods implements AutoCloseable {
                                 Duration.ofMillis(10),
                                 Duration.ofMillis(1),
                                 Duration.ofMillis(20)),
-                        new IndexSettings(folder, threshold),
+                        new IndexSettings(folder, threshold, started),
                         budget,
                         nanos::get);
         cache = stores.open(TYPE);

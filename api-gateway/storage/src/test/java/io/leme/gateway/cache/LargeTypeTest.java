@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -108,6 +110,29 @@ class LargeTypeTest {
         pods.beforeRange = () -> {};
 
         assertThat(pods.scanned.get()).as("no key was read twice").isLessThanOrEqualTo(1500);
+        pods.assertSelectorsAreRight();
+    }
+
+    @Test
+    void aScanWaitsUntilTheGatewayIsReadyAndMissesNoChangeMeanwhile() {
+        var waiting = new CompletableFuture<Long>();
+        pods.started =
+                new CountDownLatch(1) {
+                    @Override
+                    public boolean await(long timeout, TimeUnit unit) throws InterruptedException {
+                        waiting.complete(pods.scanned.get());
+                        return super.await(1, TimeUnit.HOURS);
+                    }
+                };
+        pods.fill(100);
+        pods.start(folder);
+
+        assertThat(waiting).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(0L);
+        pods.delete("n0/p3");
+        pods.put("n1/late", "\"app\":\"application-3\"", "machine-2", "");
+        pods.stores.startScans();
+
+        pods.awaitIndex();
         pods.assertSelectorsAreRight();
     }
 

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +36,11 @@ public final class IndexKeeper implements AutoCloseable {
     /// The log tells of the scan of a type that has as many objects.
     private static final long LOGGED_OBJECTS = 10_000;
 
+    /// A start that takes longer may be waiting for an index.
+    private static final Duration START_WAIT = Duration.ofSeconds(5);
+
     private final SavedIndexes saved;
+    private final CountDownLatch started;
     private final ExponentialBackoff backoff;
 
     /// Used by the thread that sweeps.
@@ -50,8 +56,14 @@ public final class IndexKeeper implements AutoCloseable {
     private record Sample(long nanos, long revision) {}
 
     /// @param backoff after a failure of the store
+    /// @param started for which a scan waits a few seconds
     public IndexKeeper(
-            IndexFolder folder, StoredType type, IndexSource source, ExponentialBackoff backoff) {
+            IndexFolder folder,
+            StoredType type,
+            IndexSource source,
+            ExponentialBackoff backoff,
+            CountDownLatch started) {
+        this.started = started;
         this.saved = new SavedIndexes(folder, type, source);
         this.backoff = backoff;
     }
@@ -132,6 +144,7 @@ public final class IndexKeeper implements AutoCloseable {
             if (earlier != null) {
                 earlier.join();
             }
+            var _ = started.await(START_WAIT.toNanos(), TimeUnit.NANOSECONDS);
             for (int attempt = 1; isWanted() && !tryToBuild(); attempt++) {
                 Thread.sleep(backoff.after(attempt));
             }
