@@ -109,9 +109,14 @@ public final class JsonText {
     /// @throws IOException when the text is not JSON
     public static JsonNode parseAny(byte[] text) throws IOException {
         try (JsonParser parser = PARSERS.of(text)) {
-            JsonNode tree = MAPPER.readTree(parser);
-            return tree == null ? MAPPER.missingNode() : tree;
+            return parseNext(parser);
         }
+    }
+
+    /// Parses the next value of a [#parser]; the missing node at the end of its text.
+    public static JsonNode parseNext(JsonParser parser) throws IOException {
+        JsonNode tree = MAPPER.readTree(parser);
+        return tree == null ? MAPPER.missingNode() : tree;
     }
 
     private static DefaultPrettyPrinter printer() {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionType;
 import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
@@ -41,6 +42,10 @@ public final class IndexDatabase implements AutoCloseable {
     private static final long CACHE_BYTES = 32 << 20;
     private static final int BLOOM_BITS = 10;
     private static final int OPEN_FILES = 256;
+
+    /// Postings come in no order, and compactions by levels would rewrite each of them many times.
+    /// So tables of similar size are merged, when there are as many.
+    private static final int SORTED_RUNS = 16;
 
     /// Writes never wait for compactions, because the watches of clients would wait too.
     private static final int NO_STALL = 1 << 20;
@@ -155,6 +160,8 @@ public final class IndexDatabase implements AutoCloseable {
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(MEMTABLE_BYTES)
                 .setMaxWriteBufferNumber(MEMTABLES)
+                .setCompactionStyle(CompactionStyle.UNIVERSAL)
+                .setLevel0FileNumCompactionTrigger(SORTED_RUNS)
                 .setLevel0SlowdownWritesTrigger(NO_STALL)
                 .setLevel0StopWritesTrigger(NO_STALL)
                 .setMaxOpenFiles(OPEN_FILES)

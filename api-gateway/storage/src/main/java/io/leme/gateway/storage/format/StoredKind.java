@@ -19,9 +19,14 @@ final class StoredKind {
     /// @throws IOException if the value is no object with metadata. The message has nothing of the
     ///   value, which may be a secret.
     static ObjectNode parse(byte[] value) throws IOException {
-        try {
-            requireOneValue(value);
-            ObjectNode object = JsonText.parseStored(value);
+        try (JsonParser in = JsonText.parser(value)) {
+            JsonNode parsed = JsonText.parseNext(in);
+            if (in.nextToken() != null) {
+                throw new IOException("the value has trailing data");
+            }
+            if (!(parsed instanceof ObjectNode object)) {
+                throw new IOException("not a JSON object");
+            }
             if (!object.path("metadata").isObject()) {
                 throw new IOException("the value has no metadata");
             }
@@ -32,15 +37,6 @@ final class StoredKind {
                     "the value is neither protobuf nor JSON"
                             + (place == null ? "" : ", at byte " + place.getByteOffset()),
                     notJson);
-        }
-    }
-
-    private static void requireOneValue(byte[] value) throws IOException {
-        try (JsonParser in = JsonText.parser(value)) {
-            in.nextToken();
-            if (in.skipChildren().nextToken() != null) {
-                throw new IOException("the value has trailing data");
-            }
         }
     }
 
