@@ -17,6 +17,17 @@ import java.util.function.Consumer;
 /// Rounds in which two clusters take over from each other. The clients' history spans all switches
 /// of a round, and has to be that of a single store.
 ///
+/// 1. Random clients use the standby, which forwards their writes to the source.
+/// 2. `leme promote` runs, while up to two faults hit the clusters or their link. In a third of the
+///    switches the command is killed, and then repeated or aborted.
+/// 3. The driver checks that watches have continued, that the former source takes no writes, and
+///    that the command has reported the true outcome.
+/// 4. The clusters swap roles. An etcd can't follow, so a new Leme replaces it. With `--round 1s`,
+///    every switch starts from etcd.
+///
+/// No fault replaces a member, and one is skipped if its moment passes unseen. A write that takes
+/// over 1.5 s counts as failed.
+///
 /// @param leme the program and the faults of standbys, and the sizes whose pairs the seeds take
 /// @param first the source with which each round begins
 /// @param switches of all rounds together
