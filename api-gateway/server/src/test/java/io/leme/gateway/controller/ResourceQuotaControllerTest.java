@@ -5,75 +5,25 @@ import static io.leme.machinery.codec.syntax.SingleQuotedJson.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.admission.plugin.LimitedResources;
 import io.leme.gateway.admission.plugin.ResourceQuotaAdmission;
-import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.GatewayWrites;
-import io.leme.gateway.kind.SystemObjectsBootstrap;
 import io.leme.gateway.registry.CatalogLookup;
-import io.leme.gateway.registry.RequestContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.storage.ReadVersion;
-import io.leme.gateway.storage.keyed.HeapKeySpace;
-import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.FieldValidation;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
-import java.time.Instant;
-import java.time.InstantSource;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class ResourceQuotaControllerTest {
-    private static final String NAMESPACE = "default";
-    private static final Instant NOW = Instant.parse("2026-11-23T00:00:00Z");
-    private static final WriteOptions DRY_RUN =
-            new WriteOptions(true, "", FieldValidation.WARN, false);
-
-    private final HeapKeySpace keys = new HeapKeySpace();
-    private final AtomicReference<ResourceCatalog> catalog =
-            new AtomicReference<>(new ResourceCatalog(List.of()));
-    private final QuotaFences fences = new QuotaFences(keys::objectStore);
-    private final ResourceQuotaReconciler reconciler =
-            new ResourceQuotaReconciler(catalog::get, fences, InstantSource.fixed(NOW));
-    private final ResourceQuotaController keeper =
-            new ResourceQuotaController(catalog::get, fences, InstantSource.fixed(NOW), () -> 0);
-
-    @BeforeEach
-    void serve() {
-        var lookup = new CatalogLookup(catalog::get);
-        catalog.set(
-                EngineFixture.builtInCatalog(
-                        keys::objectStore,
-                        NOW,
-                        new ResourceQuotaAdmission(
-                                lookup,
-                                lookup,
-                                keeper::recount,
-                                fences::key,
-                                LimitedResources.NONE)));
-        new SystemObjectsBootstrap(catalog.get()).run();
-    }
-
-    @AfterEach
-    void stop() {
-        keeper.close();
-    }
-
+class ResourceQuotaControllerTest extends QuotaFixture {
     @Test
     void whatExceedsAQuotaIsRefused() {
         quota("{'hard':{'pods':'2','requests.cpu':'300m','requests.memory':'1Gi'}}");
@@ -94,79 +44,6 @@ class ResourceQuotaControllerTest {
                         "pods \"b\" is forbidden: failed quota: q: must specify requests.cpu for:"
                                 + " c");
         create("configmaps", "{'metadata':{'name':'free'}}", WriteOptions.DEFAULT);
-    }
-
-    @Test
-    void objectsOfAllKindsAreChargedForTheirBytesAndTheirGrowth() {
-        quota("{'hard':{'leme.io/object-bytes':'10Ki'},'scopes':['BestEffort']}");
-        String map = "{'metadata':{'name':'%s'},'data':{'k':'%s'}}";
-        var name = new NamespacedName(NAMESPACE, "m");
-        Resource maps = resource("configmaps");
-        create("configmaps", map.formatted("m", "x".repeat(6000)), WriteOptions.DEFAULT);
-
-        assertThatThrownBy(() ->
-                        create(
-                                "secrets",
-                                map.formatted("s", "eHh4".repeat(1500)),
-                                WriteOptions.DEFAULT))
-                .hasMessageContaining("exceeded quota: q, requested: leme.io/object-bytes=");
-        assertThatThrownBy(() ->
-                        GatewayWrites.edit(
-                                maps,
-                                name,
-                                "",
-                                each -> each.withObject("/data").put("l", "x".repeat(6000))))
-                .hasMessageContaining("exceeded quota");
-
-        GatewayWrites.edit(maps, name, "", each -> each.remove("data"));
-        reconciler.recalculate(NAMESPACE);
-        reconciler.recalculate(NAMESPACE);
-        assertThat(used().path("leme.io/object-bytes").asLong())
-                .isEqualTo(
-                        maps.get(name, "").jsonLength()
-                                + resource("services")
-                                        .stored()
-                                        .bytesIn(NAMESPACE, new ReadVersion.MostRecent()));
-        create("secrets", map.formatted("s", "eHh4".repeat(1500)), WriteOptions.DEFAULT);
-    }
-
-    @Test
-    void aStatusGrowsUpToTwiceTheLimitOfBytes() {
-        quota("{'hard':{'leme.io/object-bytes':'10Ki'}}");
-        pod("a", "{}");
-        pod("b", "{}");
-        BiConsumer<String, Integer> report =
-                (pod, bytes) ->
-                        GatewayWrites.edit(
-                                resource("pods"),
-                                new NamespacedName(NAMESPACE, pod),
-                                "status",
-                                each ->
-                                        each.withObject("/status")
-                                                .put("message", "x".repeat(bytes)));
-
-        report.accept("a", 12_000);
-
-        assertThatThrownBy(() -> report.accept("b", 12_000)).hasMessageContaining("exceeded quota");
-        assertThatThrownBy(() -> pod("c", "{}")).hasMessageContaining("exceeded quota");
-    }
-
-    @Test
-    void eventsAreChargedForTheirBytesOnly() {
-        quota("{'hard':{'leme.io/object-bytes':'10Ki','count/events':'0'}}");
-        String event =
-                "{'metadata':{'name':'%s'},'involvedObject':{'namespace':'default'},'message':'%s'}";
-        create("events", event.formatted("a", "x".repeat(6000)), WriteOptions.DEFAULT);
-        reconciler.recalculate(NAMESPACE);
-        reconciler.recalculate(NAMESPACE);
-
-        assertThat(used().path("leme.io/object-bytes").asLong()).isBetween(6000L, 9000L);
-        assertThatThrownBy(() ->
-                        create(
-                                "events",
-                                event.formatted("b", "x".repeat(6000)),
-                                WriteOptions.DEFAULT))
-                .hasMessageContaining("exceeded quota: q, requested: leme.io/object-bytes=");
     }
 
     @Test
@@ -464,57 +341,5 @@ class ResourceQuotaControllerTest {
 
     private void awaitUsed(String quota, String name, String amount) {
         assertEventually(() -> assertThat(used(quota).path(name).asText("")).isEqualTo(amount));
-    }
-
-    private void quota(String spec) {
-        create("resourcequotas", named("q", spec), WriteOptions.DEFAULT);
-        assertThat(reconciler.recalculate(NAMESPACE))
-                .isEqualTo(ResourceQuotaReconciler.Outcome.COUNTED);
-    }
-
-    private JsonNode used() {
-        return used("q");
-    }
-
-    private JsonNode used(String quota) {
-        return resource("resourcequotas")
-                .get(new NamespacedName(NAMESPACE, quota), "")
-                .tree()
-                .at("/status/used");
-    }
-
-    private void pod(String name, String requests) {
-        create(
-                "pods",
-                named(
-                        name,
-                        "{'containers':[{'name':'c','image':'i','resources':{'requests':%s}}]}"
-                                .formatted(requests)),
-                WriteOptions.DEFAULT);
-    }
-
-    private void delete(String plural, String name) {
-        GatewayWrites.deleteWithGrace(resource(plural), new NamespacedName(NAMESPACE, name), 0);
-    }
-
-    private void create(String plural, String json, WriteOptions options) {
-        create(plural, NAMESPACE, json, options);
-    }
-
-    private void create(String plural, String namespace, String json, WriteOptions options) {
-        ObjectNode object = tree(json);
-        Resource resource = resource(plural);
-        object.put("kind", resource.definition().kind().kind())
-                .put("apiVersion", resource.definition().kind().apiVersion());
-        resource.create(RequestContext.GATEWAY, namespace, object, options);
-    }
-
-    private Resource resource(String plural) {
-        String group = plural.equals("resourceclaims") ? "resource.k8s.io" : "";
-        return catalog.get().find(new GroupVersionResource(group, "v1", plural)).orElseThrow();
-    }
-
-    private static String named(String name, String spec) {
-        return "{'metadata':{'name':'%s'},'spec':%s}".formatted(name, spec);
     }
 }
