@@ -7,10 +7,15 @@ import io.leme.launcher.cli.CommandRunner;
 import io.leme.launcher.cli.UpBackupCommand;
 import io.leme.launcher.cli.UpRestoreCommand;
 import io.leme.launcher.command.BackupCommands;
+import io.leme.machinery.workqueue.PeriodicTask;
+import java.io.Console;
+import java.time.Duration;
 import java.util.List;
 
 /// `leme backup` and `leme restore`.
 public final class BackupMain {
+    private static final Duration PROGRESS_PERIOD = Duration.ofSeconds(10);
+
     private BackupMain() {}
 
     public static void main(String[] arguments) {
@@ -22,6 +27,20 @@ public final class BackupMain {
                 line.command().name().equals("backup")
                         ? new UpBackupCommand(System.out, System.err, System.getenv())
                         : new UpRestoreCommand(System.out);
-        System.exit(new CommandRunner(System.out, System.err).run(command, line));
+        long start = System.nanoTime();
+        int code;
+        try (var _ = PeriodicTask.start("progress", PROGRESS_PERIOD, () -> showProgress(start))) {
+            code = new CommandRunner(System.out, System.err).run(command, line);
+        }
+        System.exit(code);
+    }
+
+    /// A large state takes minutes. Only a terminal is told, so that a daily job stays quiet.
+    private static void showProgress(long startNanos) {
+        Console console = System.console();
+        if (console != null && console.isTerminal()) {
+            long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+            System.err.println("copying and verifying the state (" + seconds + " s) ...");
+        }
     }
 }
