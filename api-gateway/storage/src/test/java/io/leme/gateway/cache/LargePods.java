@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
 /// A store of pods, and one gateway after another whose cache reads them through an index.
@@ -49,6 +50,9 @@ final class LargePods implements AutoCloseable {
 
     /// Runs before each of those ranges.
     volatile Runnable beforeRange = () -> {};
+
+    /// Runs before each count, with its revision.
+    volatile LongConsumer beforeCount = _ -> {};
 
     /// For which the scans of the next gateway wait.
     CountDownLatch started = new CountDownLatch(0);
@@ -90,6 +94,8 @@ final class LargePods implements AutoCloseable {
                                     method.getName().equals("range") && (long) arguments[2] > 1;
                             if (scan) {
                                 beforeRange.run();
+                            } else if (method.getName().equals("range")) {
+                                beforeCount.accept((long) arguments[3]);
                             }
                             try {
                                 Object result = method.invoke(keys, arguments);

@@ -8,6 +8,7 @@ import io.leme.common.file.DurableFiles;
 import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
+import io.leme.gateway.storage.keyed.StorageFailure;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -16,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,39 @@ class SavedIndexTest {
         pods.keys.compact(pods.keys.revision());
 
         assertIsBuiltAgain();
+    }
+
+    @Test
+    void itIsBuiltAgainIfItLacksMostObjects() {
+        pods.fill(3 * PODS);
+
+        restart();
+
+        assertThat(pods.scanned).hasValue(3 * PODS);
+    }
+
+    @Test
+    void itIsBuiltAgainIfOnlyReadsOfItsRevisionTimeOut() {
+        pods.beforeCount = revision -> timeOutIf(revision > 0 && revision < pods.keys.revision());
+
+        assertIsBuiltAgain();
+    }
+
+    @Test
+    void itIsContinuedAfterAnOutageOfTheStore() {
+        var counts = new AtomicInteger();
+        pods.beforeCount = _ -> timeOutIf(List.of(2, 3).contains(counts.incrementAndGet()));
+
+        restart();
+
+        assertThat(counts.get()).isGreaterThan(3);
+        assertThat(pods.scanned).hasValue(0);
+    }
+
+    private static void timeOutIf(boolean condition) {
+        if (condition) {
+            throw new StorageFailure(StorageFailure.Kind.UNAVAILABLE, "deadline exceeded");
+        }
     }
 
     @Test

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 /// throws.
 record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
     private static final Logger LOG = LoggerFactory.getLogger(SavedIndexes.class);
+    private static final String OTHER_HISTORY = "the store has another history";
 
     /// Replaces the saved index by an empty one.
     TypeIndex create() {
@@ -91,13 +92,24 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
         if (index.lineage().isEmpty()) {
             return Optional.of("it has no lineage of the store");
         }
+        if (Math.max(progress.revision, progress.oldest) > current) {
+            return Optional.of(OTHER_HISTORY);
+        }
         try {
-            return Math.max(progress.revision, progress.oldest) <= current
-                            && source.continues(index.lineage(), progress.revision)
-                            && agreesWithStore(index)
+            // A scan adds an object with less work than a watch does.
+            if (source.count(current) > 2 * (progress.objects + Math.max(0, progress.remaining))) {
+                return Optional.of("it lacks most objects");
+            }
+            return source.continues(index.lineage(), progress.revision) && agreesWithStore(index)
                     ? Optional.empty()
-                    : Optional.of("the store has another history");
+                    : Optional.of(OTHER_HISTORY);
         } catch (ApiException failure) {
+            if (failure.is(StatusReason.SERVER_TIMEOUT)) {
+                // Throws during an outage, which must not cost the index. If the store does answer,
+                // it can't look so far back in time, and further attempts would only load it.
+                var _ = source.count(current);
+                return Optional.of("the store takes too long to read its revision");
+            }
             failure.throwUnless(StatusReason.EXPIRED);
             return Optional.of("the changes since are compacted");
         }
