@@ -11,6 +11,8 @@ import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.Console;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /// `leme backup` and `leme restore`.
 public final class BackupMain {
@@ -27,19 +29,18 @@ public final class BackupMain {
                 line.command().name().equals("backup")
                         ? new UpBackupCommand(System.out, System.err, System.getenv())
                         : new UpRestoreCommand(System.out);
-        long start = System.nanoTime();
+        var periods = new AtomicLong();
         int code;
-        try (var _ = PeriodicTask.start("progress", PROGRESS_PERIOD, () -> showProgress(start))) {
+        try (var _ = PeriodicTask.start("progress", PROGRESS_PERIOD, () -> showProgress(periods))) {
             code = new CommandRunner(System.out, System.err).run(command, line);
         }
         System.exit(code);
     }
 
     /// A large state takes minutes. Only a terminal is told, so that a daily job stays quiet.
-    private static void showProgress(long startNanos) {
-        Console console = System.console();
-        if (console != null && console.isTerminal()) {
-            long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
+    private static void showProgress(AtomicLong periods) {
+        if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
+            long seconds = periods.incrementAndGet() * PROGRESS_PERIOD.toSeconds();
             System.err.println("copying and verifying the state (" + seconds + " s) ...");
         }
     }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.fixtures.Interleavings;
 import io.leme.gateway.storage.ObjectStore;
+import io.leme.gateway.storage.ObjectReference;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StorageSamples;
@@ -60,6 +61,7 @@ final class WatchCacheInterleavingTest {
                         Values.class,
                         ApiObject.class,
                         NamespacedName.class,
+                        ObjectReference.class,
                         SelectionPredicate.class,
                         MemoryBudget.class)
                 .check(Cached::check);
