@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -45,6 +46,10 @@ class DefinitionStoriesTest {
 
     /// A story mostly waits for kube-apiserver's fixed delays.
     private static final int RECORDED_AT_ONCE = 16;
+
+    /// The stories whose changes leave the objects as they are. The gateway resumes a watch across
+    /// those, for which kube-apiserver sends 410.
+    private static final Set<Integer> RESUMED = Set.of(4, 8);
 
     @AutoClose private static HeapStoryServer gateway;
 
@@ -103,6 +108,12 @@ class DefinitionStoriesTest {
         for (int i = 0; i < Math.min(own.size(), recorded.size()); i++) {
             JsonNode expected = ComparableAnswer.of(StoryServer.parse(recorded.get(i)));
             JsonNode actual = ComparableAnswer.of(own.get(i));
+            if (RESUMED.contains(seed) && expected.path("request").asText().startsWith("resume ")) {
+                assertThat(actual.path("body").valueStream().map(each -> each.get("type").asText()))
+                        .startsWith("ADDED")
+                        .doesNotContain("ERROR");
+                continue;
+            }
             assertThat(actual)
                     .withFailMessage(
                             "story %d, line %d%nkube %s%nleme %s", seed, i + 1, expected, actual)

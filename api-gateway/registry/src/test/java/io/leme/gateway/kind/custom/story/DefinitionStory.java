@@ -63,14 +63,9 @@ final class DefinitionStory {
             for (int step = 0; step < STEPS; step++) {
                 step();
             }
+            Runnable noteResumed = () -> {};
             if (generation == GENERATIONS) {
-                note(
-                        "resume " + watched,
-                        send(
-                                "GET",
-                                watched + "?watch=1&resourceVersion=" + firstRevision,
-                                JSON,
-                                ""));
+                noteResumed = resume(watched, firstRevision);
                 NAMES.forEach(name -> ask("PATCH", watched + "/" + name, MERGE, RELEASE));
                 ask("DELETE", watched, JSON, "");
             }
@@ -79,6 +74,7 @@ final class DefinitionStory {
             if (generation == GENERATIONS) {
                 send("DELETE", path, JSON, "");
                 server.await(() -> send("GET", watched + "?limit=1", JSON, "").code() == 404);
+                noteResumed.run();
             } else {
                 for (int i = 0; i < 3; i++) {
                     definition.change();
@@ -188,6 +184,19 @@ final class DefinitionStory {
             object.putObject("status").put("phase", definition.any(List.of("up", "down")));
         }
         return object;
+    }
+
+    /// Opens a watch, which lasts until the definition is deleted unless it is refused.
+    ///
+    /// @return notes its answer, at the present place of the story
+    private Runnable resume(String things, String revision) {
+        int place = exchanges.size();
+        Supplier<Answer> answer =
+                server.open("GET", things + "?watch=1&resourceVersion=" + revision, JSON, "");
+        return () -> {
+            note("resume " + things, answer.get());
+            exchanges.add(place, exchanges.removeLast());
+        };
     }
 
     /// Writes all objects again, and declares that the storage version is the only one in use.
