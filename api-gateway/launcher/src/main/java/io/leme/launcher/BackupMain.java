@@ -37,7 +37,7 @@ public final class BackupMain {
         System.exit(code);
     }
 
-    /// A large state takes minutes. Only a terminal is told, so that a daily job stays quiet.
+    /// Prints the elapsed time, but only on a terminal, so that scheduled backups stay quiet.
     private static void showProgress(AtomicLong periods) {
         if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
             long seconds = periods.incrementAndGet() * PROGRESS_PERIOD.toSeconds();

@@ -113,7 +113,7 @@ public final class JsonText {
         }
     }
 
-    /// Parses the next value of a [#parser]; the missing node at the end of its text.
+    /// Parses the next value of a [#parser]. Returns the missing node if there is none.
     public static JsonNode parseNext(JsonParser parser) throws IOException {
         JsonNode tree = MAPPER.readTree(parser);
         return tree == null ? MAPPER.missingNode() : tree;

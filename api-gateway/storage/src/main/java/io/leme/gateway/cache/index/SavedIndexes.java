@@ -96,7 +96,7 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
             return Optional.of(OTHER_HISTORY);
         }
         try {
-            // A scan adds an object with less work than a watch does.
+            // Rebuilds if the kind has more than doubled, because a scan is faster than a watch.
             if (source.count(current) > 2 * (progress.objects + Math.max(0, progress.remaining))) {
                 return Optional.of("it lacks most objects");
             }
@@ -105,8 +105,8 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
                     : Optional.of(OTHER_HISTORY);
         } catch (ApiException failure) {
             if (failure.is(StatusReason.SERVER_TIMEOUT)) {
-                // Throws during an outage, which must not cost the index. If the store does answer,
-                // it can't look so far back in time, and further attempts would only load it.
+                // This count throws if the store is down, so an outage keeps the index. If it
+                // succeeds, only the old revision is slow to read, and retries would add load.
                 var _ = source.count(current);
                 return Optional.of("the store takes too long to read its revision");
             }

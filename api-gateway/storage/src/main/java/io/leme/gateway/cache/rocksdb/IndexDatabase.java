@@ -43,8 +43,8 @@ public final class IndexDatabase implements AutoCloseable {
     private static final int BLOOM_BITS = 10;
     private static final int OPEN_FILES = 256;
 
-    /// Postings come in no order, and compactions by levels would rewrite each of them many times.
-    /// So tables of similar size are merged, when there are as many.
+    /// The number of sorted runs that starts a compaction. The index uses universal compaction,
+    /// because postings arrive unsorted, and leveled compaction would rewrite them many times.
     private static final int SORTED_RUNS = 16;
 
     /// Writes never wait for compactions, because the watches of clients would wait too.

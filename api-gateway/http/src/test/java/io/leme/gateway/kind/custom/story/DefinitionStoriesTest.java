@@ -47,8 +47,8 @@ class DefinitionStoriesTest {
     /// A story mostly waits for kube-apiserver's fixed delays.
     private static final int RECORDED_AT_ONCE = 16;
 
-    /// The stories whose changes leave the objects as they are. The gateway resumes a watch across
-    /// those, for which kube-apiserver sends 410.
+    /// The seeds of stories in which the changes of the definition alter no object. The gateway
+    /// then resumes an old watch, whereas kube-apiserver sends 410.
     private static final Set<Integer> RESUMED = Set.of(4, 8);
 
     @AutoClose private static HeapStoryServer gateway;

@@ -188,7 +188,7 @@ final class DefinitionStory {
 
     /// Opens a watch, which lasts until the definition is deleted unless it is refused.
     ///
-    /// @return notes its answer, at the present place of the story
+    /// @return an action that records the answer at the current position in the story
     private Runnable resume(String things, String revision) {
         int place = exchanges.size();
         Supplier<Answer> answer =
