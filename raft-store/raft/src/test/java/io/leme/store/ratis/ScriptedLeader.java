@@ -135,7 +135,9 @@ public final class ScriptedLeader implements AutoCloseable {
                 .build();
     }
 
+    /// Waits until the member has replayed its log, because it refuses all calls before that.
     private ManagedChannel connection(int number) {
+        Cluster.get(cluster.node(follower).log().replayed());
         while (connections.size() <= number) {
             connections.add(
                     NettyChannelBuilder.forAddress("127.0.0.1", cluster.port(follower))
