@@ -56,14 +56,21 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         boolean hasProxies() {
             return this == PROXIED || this == FAULTY;
         }
+
+        boolean createsCertificates() {
+            return this == TLS || this == PROXIED;
+        }
     }
 
-    private LocalCluster(LocalClusterSettings settings, Path directory, String prefix) {
+    private LocalCluster(
+            LocalClusterSettings settings,
+            Path directory,
+            String prefix,
+            Optional<Target.Tls> tls) {
         this.settings = settings;
         this.directory = directory;
         this.prefix = prefix;
-        boolean secure = settings.network() == Network.TLS || settings.network() == Network.PROXIED;
-        tls = secure ? Optional.of(createCertificates(directory.resolve("pki"))) : Optional.empty();
+        this.tls = tls;
     }
 
     /// Starts the members `m1`, `m2` and so on, and returns when each answers a linearizable read.
@@ -94,9 +101,28 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     public static LocalCluster found(
             LocalClusterSettings settings, Path directory, String prefix, FirstStart start)
             throws IOException, InterruptedException {
+        Optional<Target.Tls> tls =
+                Optional.of(directory.resolve("pki"))
+                        .filter(_ -> settings.network().createsCertificates())
+                        .map(LocalCluster::createCertificates);
+        return found(new LocalCluster(settings, directory, prefix, tls), start);
+    }
+
+    /// The members `m1`, `m2` and so on, not started.
+    ///
+    /// @param tls what clients need, if the caller gives the members certificates
+    public static LocalCluster prepare(
+            ServerProgram program, int size, Path directory, Optional<Target.Tls> tls)
+            throws IOException, InterruptedException {
+        var settings = LocalClusterSettings.plain(program, size, Network.PLAIN);
+        return found(new LocalCluster(settings, directory, "m", tls), _ -> {});
+    }
+
+    private static LocalCluster found(LocalCluster cluster, FirstStart start)
+            throws IOException, InterruptedException {
         return Startup.run(closer -> {
-            var cluster = closer.add(new LocalCluster(settings, directory, prefix));
-            for (int i = 0; i < settings.size(); i++) {
+            var _ = closer.add(cluster);
+            for (int i = 0; i < cluster.settings.size(); i++) {
                 cluster.members.add(cluster.createMember());
             }
             cluster.members.forEach(member -> cluster.configure(member, List.of()));
@@ -142,12 +168,12 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     private void configure(LocalMember member, List<String> more) {
         var flags = new ArrayList<>(identityFlags(member));
         Stream.of(member.address().listenerFlags(), settings.flags(), more).forEach(flags::addAll);
-        if (tls.isPresent()) {
+        if (settings.network().createsCertificates()) {
             for (String port : List.of("--", "--peer-")) {
                 flags.add(port + "cert-file=" + directory.resolve("pki/member.crt"));
                 flags.add(port + "key-file=" + directory.resolve("pki/member.key"));
             }
-            flags.add("--peer-trusted-ca-file=" + tls.get().trustedCa());
+            flags.add("--peer-trusted-ca-file=" + tls.orElseThrow().trustedCa());
             flags.add("--peer-client-cert-auth");
         }
         member.setFlags(flags);

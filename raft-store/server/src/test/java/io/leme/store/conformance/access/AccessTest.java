@@ -37,13 +37,12 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.openssl.jcajce.JcaPEMWriter;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -68,8 +67,8 @@ class AccessTest {
     @TempDir Path directory;
 
     private TestCertificates certificates;
-    private Cluster places;
-    private final List<Member> members = new ArrayList<>();
+    @AutoClose private Cluster cluster;
+    private List<Member> members;
 
     @BeforeEach
     void prepare() throws Exception {
@@ -78,45 +77,35 @@ class AccessTest {
         var transport =
                 new Transport.Tls(certificates.authority(), client.certificate(), client.key());
         var plan = ClusterPlan.of(Program.subject(), 3).withTransport(transport);
-        places = Cluster.prepare(plan, "access");
+        cluster = Cluster.prepare(plan, "access");
+        members = cluster.members();
         Path revoked = certificates.revoke();
         String tokens = signedTokens();
-        for (Member place : places.members()) {
-            String name = place.settings().name();
+        for (Member member : members) {
+            String name = member.name();
             Identity own = certificates.issue(name, "peer");
             // The outsider serves clients only after two election timeouts without a leader.
-            String timeout = "--election-timeout=" + (name.equals("c") ? 1000 : 3000);
-            members.add(
-                    new Member(
-                            Program.subject(),
-                            place.settings()
-                                    .withFlags(
-                                            List.of(
-                                                    "--peer-cert-file=" + own.certificate(),
-                                                    "--peer-key-file=" + own.key(),
-                                                    "--peer-cert-allowed-cn=peer",
-                                                    "--peer-crl-file=" + revoked,
-                                                    "--bcrypt-cost=4",
-                                                    timeout,
-                                                    tokens))));
+            String timeout = "--election-timeout=" + (name.equals("m3") ? 1000 : 3000);
+            member.addFlags(
+                    "--peer-cert-file=" + own.certificate(),
+                    "--peer-key-file=" + own.key(),
+                    "--peer-cert-allowed-cn=peer",
+                    "--peer-crl-file=" + revoked,
+                    "--bcrypt-cost=4",
+                    timeout,
+                    tokens);
         }
-    }
-
-    @AfterEach
-    void stop() {
-        members.forEach(Member::close);
-        places.close();
     }
 
     @Test
     void peersAreKnownByTheirCertificatesAndUsersByTheirTokens() throws Exception {
         Member outsider = members.getLast();
-        certificates.issue("c", "stranger");
+        certificates.issue("m3", "stranger");
         members.forEach(Member::start);
         members.subList(0, 2).forEach(Member::awaitReady);
 
         assertThat(isOutside(outsider)).as("a peer of another name is outside").isTrue();
-        Identity proper = certificates.issue("c", "peer");
+        Identity proper = certificates.issue("m3", "peer");
         outsider.awaitReady();
 
         outsider.kill();
@@ -135,7 +124,7 @@ class AccessTest {
     private void startRevoked(Member outsider, Identity revoked) throws IOException {
         byte[] certificate = Files.readAllBytes(revoked.certificate());
         byte[] key = Files.readAllBytes(revoked.key());
-        certificates.issue("c", "stranger");
+        certificates.issue("m3", "stranger");
         outsider.start();
         Eventually.eventually("it serves clients", () -> outsider.status().isAnswered());
         Files.write(revoked.key(), key);

@@ -6,7 +6,6 @@ import io.leme.fixtures.Programs;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
-import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Tool;
 import io.leme.wire.kv.KeyValue;
@@ -52,9 +51,9 @@ class ImportTest {
         }
         try (var leme = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "import-target")) {
             Member target = leme.member(0);
-            assertThat(load(cutShort(file), target.settings()).output()).contains("cut short");
+            assertThat(load(cutShort(file), target).output()).contains("cut short");
             long began = System.nanoTime();
-            load(file, target.settings()).orFail();
+            load(file, target).orFail();
             System.out.printf(
                     "%d keys, %d leases and %d users, %d KiB, imported in %d ms%n",
                     known.keys.size(),
@@ -120,7 +119,7 @@ class ImportTest {
         Tool.etcdctl(endpoint, "--user=root:secret", "put", "other", "by root").orFail();
     }
 
-    private static Tool load(Path file, MemberSettings member) {
+    private static Tool load(Path file, Member member) {
         return Tool.leme("ImportMain", member.identityAfter("etcd-snapshot", file.toString()));
     }
 

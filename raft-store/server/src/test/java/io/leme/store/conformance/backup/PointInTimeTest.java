@@ -75,7 +75,7 @@ final class PointInTimeTest {
                     .containsOnlyOnce("timeline ")
                     .doesNotContain("of which 0 equal a replay");
             assertThat(moments).hasSize(MOMENTS);
-            Path target = cluster.member(0).settings().directory().resolveSibling("restored");
+            Path target = cluster.member(0).directory().resolveSibling("restored");
             moments.forEach((millis, revision) ->
                     assertRestores("--at=" + Instant.ofEpochMilli(millis), revision, target));
             random.longs(3, 2, moments.lastEntry().getValue())

@@ -8,7 +8,6 @@ import io.leme.fixtures.Programs;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
-import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.Tool;
 import io.leme.store.offline.SnapshotFile;
@@ -57,23 +56,20 @@ class SnapshotTest {
             etcdRestores(file, content);
         }
 
-        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 2), "snapshot-restored")) {
-            MemberSettings founder = alone(places.member(0));
+        try (var cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 2), "snapshot-restored")) {
+            Member founder = cluster.newcomer(0);
             restore(file, founder).orFail();
             assertThat(restore(file, founder).output()).contains("is not empty");
             // What the restore was told is not said again, as in etcd's manual.
-            MemberSettings brief = founder.withFlags(List.of("--initial-cluster-token=none"));
-            try (Member a = new Member(Program.LEME, brief)) {
-                a.start();
-                a.awaitReady();
-                Content content = new Content(a);
-                assertThat(content.revision()).isEqualTo(revision + BUMP);
-                assertThat(content.keys()).isEqualTo(keys);
-                assertThat(content.leases()).containsExactly(Content.LEASE);
-                assertThat(watch(a, revision).getCompactRevision()).isEqualTo(revision + BUMP);
-                content.put("new", "in the new cluster", 0);
-                grows(a, places.member(1), content);
-            }
+            founder.startWith("--initial-cluster-token=none");
+            founder.awaitReady();
+            Content content = new Content(founder);
+            assertThat(content.revision()).isEqualTo(revision + BUMP);
+            assertThat(content.keys()).isEqualTo(keys);
+            assertThat(content.leases()).containsExactly(Content.LEASE);
+            assertThat(watch(founder, revision).getCompactRevision()).isEqualTo(revision + BUMP);
+            content.put("new", "in the new cluster", 0);
+            grows(founder, cluster.newcomer(1), content);
         }
     }
 
@@ -81,10 +77,9 @@ class SnapshotTest {
     private static void etcdRestores(Path file, Content source) {
         try (var places = Cluster.prepare(ClusterPlan.of(Program.ETCD, 1), "snapshot-in-etcd")) {
             Member etcd = places.member(0);
-            MemberSettings member = etcd.settings();
             // From etcd 3.6 on, only etcdutl restores.
             String tool = Programs.find("etcdutl").orElse("etcdctl");
-            Tool.run(member.identityAfter(tool, "snapshot", "restore", file.toString())).orFail();
+            Tool.run(etcd.identityAfter(tool, "snapshot", "restore", file.toString())).orFail();
             etcd.start();
             etcd.awaitReady();
             Content content = new Content(etcd);
@@ -97,7 +92,7 @@ class SnapshotTest {
         }
     }
 
-    private static Tool restore(Path file, MemberSettings member) {
+    private static Tool restore(Path file, Member member) {
         return Tool.leme(
                 "SnapshotMain",
                 member.identityAfter(
@@ -110,23 +105,16 @@ class SnapshotTest {
     }
 
     /// A member that starts with nothing has to fetch what was there before its leader's log.
-    private static void grows(Member first, Member place, Content content) {
+    private static void grows(Member first, Member second, Content content) {
         var request =
-                MemberAddRequest.newBuilder()
-                        .addPeerURLs(place.settings().advertisedPeerUrl())
-                        .build();
+                MemberAddRequest.newBuilder().addPeerURLs(second.peerUrl().toString()).build();
         Eventually.eventually(
                 "a member is added",
                 () -> first.client().call(ClusterGrpc.getMemberAddMethod(), request).isAnswered());
-        try (Member second =
-                new Member(
-                        Program.LEME,
-                        place.settings().withFlags(List.of("--initial-cluster-state=existing")))) {
-            second.start();
-            second.awaitReady();
-            assertThat(new Content(second).keys()).isEqualTo(content.keys());
-            assertThat(new Content(second).hash()).isEqualTo(content.hash());
-        }
+        second.start();
+        second.awaitReady();
+        assertThat(new Content(second).keys()).isEqualTo(content.keys());
+        assertThat(new Content(second).hash()).isEqualTo(content.hash());
     }
 
     private static WatchResponse watch(Member member, long from) {
@@ -140,10 +128,5 @@ class SnapshotTest {
                             .build());
             return stream.await(BOUND, 0, "the end of the watch", WatchResponse::getCanceled);
         }
-    }
-
-    /// The only member of its cluster.
-    private static MemberSettings alone(Member place) {
-        return place.settings().withFounders(List.of(place.settings().address()));
     }
 }

@@ -65,13 +65,9 @@ class FullDiskTest {
     @Test
     void aMemberStartsOnAFullDiskAndLetsItsUserMakeRoom() throws IOException {
         try (DiskImage disk = smallDisk();
-                Cluster places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "full-disk");
-                Member member =
-                        new Member(
-                                Program.LEME,
-                                places.member(0)
-                                        .settings()
-                                        .withDirectory(disk.root().resolve("data")))) {
+                Cluster cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "full-disk")) {
+            Member member = cluster.member(0);
+            member.setDirectory(disk.root().resolve("data"));
             member.start();
             member.awaitReady();
             int stored = 0;
@@ -103,17 +99,12 @@ class FullDiskTest {
     @Test
     void aMinorityWithAFullDiskStepsAsideAndStopsNoWrites() throws IOException {
         try (DiskImage disk = smallDisk();
-                Cluster cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 3), "one-full");
-                Member full =
-                        new Member(
-                                Program.LEME,
-                                cluster.member(0)
-                                        .settings()
-                                        .withDirectory(disk.root().resolve("data")))) {
+                Cluster cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 3), "one-full")) {
+            Member full = cluster.member(0);
+            full.setDirectory(disk.root().resolve("data"));
             Member other = cluster.member(1);
-            List<Member> all = List.of(full, other, cluster.member(2));
-            all.forEach(Member::start);
-            all.forEach(Member::awaitReady);
+            List<Member> all = cluster.members();
+            cluster.startAll();
             var watch = full.client().open(WatchGrpc.getWatchMethod());
             watch.send(
                     WatchRequest.newBuilder()

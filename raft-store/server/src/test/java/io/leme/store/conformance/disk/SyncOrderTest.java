@@ -107,9 +107,9 @@ class SyncOrderTest {
                         .setKey(ByteString.copyFromUtf8("key"))
                         .setValue(ByteString.copyFrom(new byte[1 << 20]))
                         .build();
-        try (Cluster places = Cluster.prepare(plan, "sync-order");
-                Member member =
-                        new Member(Program.LEME, places.member(0).settings().withDirectory(data))) {
+        try (Cluster cluster = Cluster.prepare(plan, "sync-order")) {
+            Member member = cluster.member(0);
+            member.setDirectory(data);
             // -D makes the member the child of this process, and -z prints calls when they end.
             member.startUnder(
                     List.of("strace", "-Dfyz", "--seccomp-bpf", "-e", TRACED, "-o" + trace));

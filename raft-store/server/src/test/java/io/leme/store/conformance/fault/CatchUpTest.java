@@ -8,7 +8,6 @@ import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -29,21 +28,18 @@ class CatchUpTest {
                 writers.awaitWrites(WRITES);
             }
             emptied.kill();
-            DurableFiles.deleteTree(emptied.settings().directory());
+            DurableFiles.deleteTree(emptied.directory());
             emptied.start();
             assertThat(emptied.awaitEnd(BOUND)).isNotZero();
             assertThat(emptied.logTail()).contains("has already been bootstrapped");
 
-            var joining = emptied.settings().withFlags(List.of("--initial-cluster-state=existing"));
-            try (Member filled = new Member(Program.subject(), joining)) {
-                filled.start();
-                filled.awaitReady();
-                Members.assertSame(cluster.members());
+            emptied.startWith("--initial-cluster-state=existing");
+            emptied.awaitReady();
+            Members.assertSame(cluster.members());
 
-                cluster.others(emptied).getFirst().kill();
-                cluster.awaitLeaderAmong(List.of(filled, cluster.others(emptied).getLast()));
-                Puts.put(filled, "quorum", "of two");
-            }
+            cluster.others(emptied).getFirst().kill();
+            cluster.awaitLeader();
+            Puts.put(emptied, "quorum", "of two");
         }
     }
 }

@@ -19,12 +19,11 @@ import io.leme.wire.rpc.MemberPromoteRequest;
 import io.leme.wire.rpc.MemberRemoveRequest;
 import io.leme.wire.rpc.PutRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -34,16 +33,11 @@ import org.junit.jupiter.api.Test;
 class GrowthTest {
     private static final Duration BOUND = Duration.ofMinutes(2);
 
+    @AutoClose
     private final Cluster places =
             Cluster.prepare(ClusterPlan.of(Program.subject(), 3).withShortTimers(), "growth");
-    private final List<Member> started = new ArrayList<>();
-    private final AtomicInteger written = new AtomicInteger();
 
-    @AfterEach
-    void stop() {
-        started.forEach(Member::close);
-        places.close();
-    }
+    private final AtomicInteger written = new AtomicInteger();
 
     @Test
     void nothingIsLostWhileMembersComeAndGo() {
@@ -57,7 +51,7 @@ class GrowthTest {
         add(a, 2, false);
         Member third = startedAgainAlone(start(2));
         write(third, 20);
-        assertThat(names(third)).containsExactlyInAnyOrder("a", "b", "c");
+        assertThat(names(third)).containsExactlyInAnyOrder("m1", "m2", "m3");
 
         remove(second, id(a));
         assertThat(a.awaitEnd(BOUND)).isZero();
@@ -67,7 +61,7 @@ class GrowthTest {
         assertThat(third.awaitEnd(BOUND)).isZero();
         write(second, 20);
 
-        assertThat(names(second)).containsExactly("b");
+        assertThat(names(second)).containsExactly("m2");
         assertThat(Keys.count(second, "k")).isEqualTo(written.get());
     }
 
@@ -91,7 +85,6 @@ class GrowthTest {
 
     private Member start(int place) {
         Member member = places.newcomer(place);
-        started.add(member);
         member.start();
         if (place != 1) {
             member.awaitReady();
@@ -103,20 +96,15 @@ class GrowthTest {
     private Member startedAgainAlone(Member member) {
         member.terminate();
         member.awaitEnd(Promised.SHUTDOWN);
-        var settings = places.member(2).settings();
-        String itself = settings.name() + "=" + settings.advertisedPeerUrl();
-        Member again =
-                new Member(
-                        Program.subject(),
-                        settings.withFlags(List.of("--initial-cluster=" + itself)));
-        started.add(again);
-        again.start();
-        again.awaitReady();
-        return again;
+        member.startWith(
+                "--initial-cluster=" + member.name() + "=" + member.peerUrl(),
+                "--initial-cluster-state=new");
+        member.awaitReady();
+        return member;
     }
 
     private long add(Member asked, int place, boolean learner) {
-        String url = places.member(place).settings().advertisedPeerUrl();
+        String url = places.member(place).peerUrl().toString();
         var request = MemberAddRequest.newBuilder().addPeerURLs(url).setIsLearner(learner);
         return Eventually.poll(
                 () -> "a member is added",

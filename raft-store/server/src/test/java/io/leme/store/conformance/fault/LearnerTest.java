@@ -39,9 +39,9 @@ class LearnerTest {
 
     @Test
     void aLearnerCatchesUpIsPromotedAndLeads() throws Exception {
-        try (var places = Cluster.prepare(ClusterPlan.of(Program.subject(), 2), "learner");
-                Member first = places.newcomer(0);
-                Member learner = places.newcomer(1)) {
+        try (var places = Cluster.prepare(ClusterPlan.of(Program.subject(), 2), "learner")) {
+            Member first = places.newcomer(0);
+            Member learner = places.newcomer(1);
             first.start();
             first.awaitReady();
             fill(first);
@@ -84,7 +84,7 @@ class LearnerTest {
     private static long add(Member asked, Member learner) {
         var request =
                 MemberAddRequest.newBuilder()
-                        .addPeerURLs(learner.settings().advertisedPeerUrl())
+                        .addPeerURLs(learner.peerUrl().toString())
                         .setIsLearner(true)
                         .build();
         return asked.client()

@@ -64,7 +64,7 @@ final class Members {
     private static String hashAt(long revision, Member member) {
         var request = HashKVRequest.newBuilder().setRevision(revision).build();
         return Eventually.poll(
-                () -> member.settings().name() + " has revision " + revision,
+                () -> member.name() + " has revision " + revision,
                 () -> {
                     var answer = member.client().call(MaintenanceGrpc.getHashKVMethod(), request);
                     if (answer instanceof CallOutcome.Failed<HashKVResponse>(var code, _)

@@ -39,7 +39,7 @@ final class Patient implements AutoCloseable {
     }
 
     int clientPort() {
-        return member().settings().clientPort();
+        return member().address().getPort();
     }
 
     InetSocketAddress peerAddress() {
@@ -47,7 +47,7 @@ final class Patient implements AutoCloseable {
     }
 
     int peerPort() {
-        return member().settings().peerPort();
+        return member().peerUrl().getPort();
     }
 
     /// It runs, takes a write and reads it back, and its log tells of no error.

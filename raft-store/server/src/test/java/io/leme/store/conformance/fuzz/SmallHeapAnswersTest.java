@@ -44,7 +44,7 @@ class SmallHeapAnswersTest {
     @AutoClose
     private final Cluster places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "answers");
 
-    @AutoClose private final Member member = SmallHeapTest.start(places);
+    private final Member member = SmallHeapTest.start(places);
 
     @AutoClose
     private final HttpClient http =
@@ -147,7 +147,7 @@ class SmallHeapAnswersTest {
                                 .orElseThrow()
                                 .getCancelReason())
                 .isEqualTo(StoreError.TOO_MANY_WATCHERS.text());
-        try (var other = new WireClient(member.address(), member.settings().transport())) {
+        try (var other = new WireClient(member.address(), member.transport())) {
             assertThat(watch(other).getCancelReason()).isEmpty();
         }
     }

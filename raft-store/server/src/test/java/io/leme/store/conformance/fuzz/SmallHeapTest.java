@@ -88,8 +88,8 @@ class SmallHeapTest {
 
     @Test
     void theMemberSurvivesEveryMethodAndStartsAgain() throws Exception {
-        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "small-heap");
-                Member member = start(places)) {
+        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "small-heap")) {
+            Member member = start(places);
             Set<String> methods = methodsOf(member);
             Map<String, List<Message>> loads = loads();
             assertThat(methods)
@@ -125,8 +125,8 @@ class SmallHeapTest {
 
     @Test
     void aLeaseAboveTheLimitOfOneCommandExpiresInOneRevision() {
-        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "large-lease");
-                Member member = start(places)) {
+        try (var places = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "large-lease")) {
+            Member member = start(places);
             var lease = LeaseGrantRequest.newBuilder().setID(LEASE).setTTL(5).build();
             var renewal = LeaseKeepAliveRequest.newBuilder().setID(LEASE).build();
             member.client().call(LeaseGrpc.getLeaseGrantMethod(), lease).orFail();
@@ -155,8 +155,8 @@ class SmallHeapTest {
     }
 
     static Member start(Cluster places) {
-        var member =
-                new Member(Program.LEME, places.member(0).settings().withVirtualMachine(MEMORY));
+        Member member = places.member(0);
+        member.addJavaOptions(MEMORY);
         member.start();
         member.awaitReady();
         return member;

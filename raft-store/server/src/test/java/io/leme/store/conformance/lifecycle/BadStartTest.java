@@ -3,13 +3,11 @@ package io.leme.store.conformance.lifecycle;
 import static io.leme.store.StoreCalls.putRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.Eventually;
 import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Keys;
 import io.leme.store.conformance.process.Member;
-import io.leme.store.conformance.process.MemberSettings;
 import io.leme.store.conformance.process.Program;
 import io.leme.store.conformance.process.SharedCluster;
 import io.leme.wire.rpc.KVGrpc;
@@ -17,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -32,26 +31,22 @@ class BadStartTest {
 
     @Test
     void everyWrongFlagIsNamedInOneMessage() {
-        try (var cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), "wrong-flags")) {
-            var settings =
-                    cluster.member(0)
-                            .settings()
-                            .withFlags(
-                                    List.of(
-                                            "--no-such-flag=1",
-                                            "--nor-this",
-                                            "--heartbeat-interval=fast",
-                                            "--max-txn-ops=-1",
-                                            "--log-level=loud"));
-            String said = refusal(settings, "wrong flags");
+        String said =
+                refusal(
+                        "wrong-flags",
+                        "--no-such-flag=1",
+                        "--nor-this",
+                        "--heartbeat-interval=fast",
+                        "--max-txn-ops=-1",
+                        "--log-level=loud");
 
-            assertThat(said)
-                    .contains("no-such-flag")
-                    .contains("nor-this")
-                    .contains("heartbeat-interval")
-                    .contains("max-txn-ops")
-                    .contains("log-level");
-        }
+        assertThat(said)
+                .contains(
+                        "no-such-flag",
+                        "nor-this",
+                        "heartbeat-interval",
+                        "max-txn-ops",
+                        "log-level");
     }
 
     @Test
@@ -60,16 +55,14 @@ class BadStartTest {
         Member a = cluster.others(cluster.awaitLeader()).getFirst();
         Member b = cluster.others(a).getFirst();
         a.kill();
-        var freePorts =
-                List.of(
-                        "--listen-client-urls=http://127.0.0.1:0",
-                        "--listen-peer-urls=http://127.0.0.1:0");
-        String said =
-                refusal(
-                        b.settings().withFlags(freePorts).withDirectory(a.settings().directory()),
-                        "directory of another member");
+        String[] flags =
+                Stream.concat(
+                                Stream.of(b.identityAfter()),
+                                Stream.of("--data-dir=" + a.directory()))
+                        .toArray(String[]::new);
+        String said = refusal("directory-of-another", flags);
 
-        assertThat(said).contains(a.settings().directory() + " holds data of member");
+        assertThat(said).contains(a.directory() + " holds data of member");
     }
 
     @Test
@@ -78,26 +71,18 @@ class BadStartTest {
         Member member = cluster.others(cluster.awaitLeader()).getFirst();
         member.kill();
         write(cluster.awaitLeaderAmong(cluster.others(member)), "key-");
-        var settings =
-                member.settings()
-                        .withFlags(
-                                List.of(
-                                        "--initial-cluster-token=another",
-                                        "--initial-cluster-state=existing"));
 
-        try (var again = new Member(Program.LEME, settings)) {
-            again.start();
-            again.awaitReady();
+        member.startWith("--initial-cluster-token=another", "--initial-cluster-state=existing");
+        member.awaitReady();
 
-            assertThat(Keys.count(again, "key-")).isEqualTo(PUTS);
-        }
+        assertThat(Keys.count(member, "key-")).isEqualTo(PUTS);
     }
 
     @Test
     void aDirectoryInUseIsRefused() {
         try (var cluster = Cluster.start(ClusterPlan.of(Program.LEME, 1), "in-use")) {
-            assertThat(refusal(cluster.member(0).settings(), "directory in use"))
-                    .contains(cluster.member(0).settings().directory().toString());
+            assertThat(refusal("in-use-refused", cluster.member(0).identityAfter()))
+                    .contains(cluster.member(0).directory().toString());
         }
     }
 
@@ -109,8 +94,8 @@ class BadStartTest {
             member.awaitEnd(REFUSED);
             StateFiles.markAsFormat(member, 8);
 
-            assertThat(refusal(member.settings(), "state of a later version"))
-                    .contains("--data-dir", member.settings().directory().toString(), "format 8");
+            assertThat(refusal("later-version-refused", member.identityAfter()))
+                    .contains("--data-dir", member.directory().toString(), "format 8");
         }
     }
 
@@ -138,7 +123,7 @@ class BadStartTest {
             member.kill();
             LogFiles.corruptMiddle(member);
 
-            assertThat(refusal(member.settings(), "corrupt log"))
+            assertThat(refusal("corrupt-refused", member.identityAfter()))
                     .contains("is damaged at byte", "no other member", "leme snapshot restore");
         }
     }
@@ -159,12 +144,11 @@ class BadStartTest {
         }
     }
 
-    /// Starts a member that must refuse, and returns what it said.
-    private static String refusal(MemberSettings settings, String title) {
-        var own = settings.withLog(settings.log().resolveSibling(title.replace(' ', '-') + ".log"));
-        DurableFiles.deleteTree(own.log());
-        try (var member = new Member(Program.LEME, own)) {
-            member.start();
+    /// Starts a new process that must refuse these flags, and returns what it said.
+    private static String refusal(String title, String... flags) {
+        try (var cluster = Cluster.prepare(ClusterPlan.of(Program.LEME, 1), title)) {
+            Member member = cluster.member(0);
+            member.startWith(flags);
             int code = member.awaitEnd(REFUSED);
             String said = String.join("\n", member.log());
 

@@ -46,7 +46,7 @@ final class LogFiles {
     }
 
     static Path newestSegment(Member member) {
-        try (Stream<Path> all = Files.walk(member.settings().directory())) {
+        try (Stream<Path> all = Files.walk(member.directory())) {
             return all.filter(path -> path.getFileName().toString().startsWith("log_inprogress_"))
                     .max(Comparator.comparing(Path::toString))
                     .orElseThrow(() -> new AssertionError("no open segment"));

@@ -19,14 +19,14 @@ final class LogLines {
     /// machine's doing.
     static void assertQuiet(Member member) {
         assertThat(matching(member, LOUD))
-                .as("warnings of %s", member.settings().name())
+                .as("warnings of %s", member.name())
                 .allMatch(line -> SLOW.matcher(line).find());
         assertNoTrace(member);
     }
 
     /// No stack trace.
     static void assertNoTrace(Member member) {
-        assertThat(matching(member, TRACE)).as("traces of %s", member.settings().name()).isEmpty();
+        assertThat(matching(member, TRACE)).as("traces of %s", member.name()).isEmpty();
     }
 
     private static List<String> matching(Member member, Pattern pattern) {

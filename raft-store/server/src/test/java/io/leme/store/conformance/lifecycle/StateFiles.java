@@ -15,7 +15,7 @@ final class StateFiles {
 
     /// Leaves the state as a version would that lays out its rows in another way.
     static void markAsFormat(Member member, int format) {
-        Path state = new StateDirectory(member.settings().directory().resolve("state")).current();
+        Path state = new StateDirectory(member.directory().resolve("state")).current();
         try (Backend rows = RocksBackend.open(state)) {
             Batch batch = rows.newBatch();
             batch.put(Table.META, Bytes.utf8("format"), Bytes.wrap(new byte[] {(byte) format}));

@@ -23,18 +23,13 @@ final class AotTraining {
     private AotTraining() {}
 
     private static void run(List<String> output) {
-        try (Cluster places =
-                        Cluster.prepare(ClusterPlan.of(Program.LEME, 2).withShortTimers(), "aot");
-                Member trained =
-                        new Member(
-                                Program.LEME,
-                                places.member(0).settings().withVirtualMachine(output))) {
-            Member peer = places.member(1);
-            List<Member> both = List.of(trained, peer);
-            both.forEach(Member::start);
-            both.forEach(Member::awaitReady);
+        var plan = ClusterPlan.of(Program.LEME, 2).withShortTimers();
+        try (Cluster cluster = Cluster.prepare(plan, "aot")) {
+            Member trained = cluster.member(0);
+            trained.addJavaOptions(output);
+            cluster.startAll();
             watch(trained);
-            both.forEach(AotTraining::put);
+            cluster.members().forEach(AotTraining::put);
             trained.status();
             trained.terminate();
             assertThat(trained.awaitEnd(BOUND)).as(trained::logTail).isZero();

@@ -3,44 +3,41 @@ package io.leme.store.conformance.process;
 import io.leme.common.file.DurableFiles;
 import io.leme.fixtures.BufferLeaks;
 import io.leme.fixtures.Eventually;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.MemberAddress;
+import io.leme.testbed.cluster.ServerProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
-/// Members on loopback that know each other. Closing ends every process and removes the data; the
-/// logs stay under `target/conformance`.
+/// A [LocalCluster] as the conformance tests use it. Closing ends every process and removes the
+/// data; the logs stay under `target/conformance`.
 public final class Cluster implements AutoCloseable {
-    private static final List<String> NAMES = List.of("a", "b", "c", "d", "e");
+    private final Path directory = createDirectory();
+    private final LocalCluster local;
+    private final List<MemberAddress> addresses;
+    private final List<Member> members;
+    private final Thread shutdownHook = new Thread(this::killAll);
 
-    private final Program program;
-    private final Path directory;
-    private final List<Member> members = new ArrayList<>();
-
-    private Cluster(ClusterPlan plan, String title) {
-        this.program = plan.program();
-        this.directory = createDirectory();
-        List<MemberAddress> all =
-                NAMES.stream()
-                        .limit(plan.size())
-                        .map(name -> MemberAddress.free(name, plan.transport().scheme()))
-                        .toList();
-        for (MemberAddress each : all) {
-            var settings =
-                    new MemberSettings(
-                            each,
-                            all,
-                            directory.resolve(each.name()),
-                            logFile(title, each.name()),
-                            plan.transport(),
-                            List.of(),
-                            plan.flags());
-            members.add(new Member(program, settings));
+    private Cluster(ClusterPlan plan, String title) throws IOException, InterruptedException {
+        ServerProgram program = plan.program().server(List.of(), List.of());
+        local =
+                LocalCluster.prepare(
+                        program, plan.size(), directory, plan.transport().clientFiles());
+        addresses = local.members().stream().map(LocalMember::address).toList();
+        members = local.members().stream().map(each -> new Member(each, plan, addresses)).toList();
+        Path logs = Path.of("target", "conformance", title).toAbsolutePath();
+        DurableFiles.deleteTree(logs);
+        Files.createDirectories(logs);
+        for (LocalMember member : local.members()) {
+            Files.createSymbolicLink(member.beside(".log"), logs.resolve(member.name() + ".log"));
         }
+        Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
     /// Members with their directories and ports, none of them started.
@@ -50,8 +47,11 @@ public final class Cluster implements AutoCloseable {
         if (plan.program() == Program.LEME) {
             AotTraining.CACHE.plan(plan.size());
         }
-        return new Cluster(
-                plan, plan.program().name().toLowerCase(java.util.Locale.ROOT) + "-" + title);
+        try {
+            return new Cluster(plan, plan.program().name().toLowerCase(Locale.ROOT) + "-" + title);
+        } catch (IOException | InterruptedException failure) {
+            throw new AssertionError(failure);
+        }
     }
 
     /// Starts all members and waits until each answers a linearizable read.
@@ -74,7 +74,7 @@ public final class Cluster implements AutoCloseable {
 
     /// Members in the order of their names.
     public List<Member> members() {
-        return List.copyOf(members);
+        return members;
     }
 
     /// One member by its place.
@@ -82,14 +82,13 @@ public final class Cluster implements AutoCloseable {
         return members.get(index);
     }
 
-    /// The member of a place as one that knows itself and those before it: the first founds a
-    /// cluster, the others come to it. Not started, and closed by whoever asked for it.
+    /// Makes a member know only itself and those before it: the first founds a cluster, and the
+    /// others join it.
     public Member newcomer(int index) {
-        var known =
-                members.stream().limit(index + 1L).map(each -> each.settings().address()).toList();
-        String state = "--initial-cluster-state=" + (index == 0 ? "new" : "existing");
-        return new Member(
-                program, member(index).settings().withFounders(known).withFlags(List.of(state)));
+        Member member = member(index);
+        member.setFounders(addresses.subList(0, index + 1));
+        member.addFlags("--initial-cluster-state=" + (index == 0 ? "new" : "existing"));
+        return member;
     }
 
     /// The member that leads, once one does.
@@ -114,16 +113,6 @@ public final class Cluster implements AutoCloseable {
         return members.stream().map(Member::endpoint).collect(Collectors.joining(","));
     }
 
-    private static Path logFile(String title, String name) {
-        Path log = Path.of("target", "conformance", title, name + ".log").toAbsolutePath();
-        try {
-            Files.deleteIfExists(log);
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
-        return log;
-    }
-
     private static Path createDirectory() {
         Path memory = Path.of("/dev/shm");
         try {
@@ -138,9 +127,23 @@ public final class Cluster implements AutoCloseable {
 
     @Override
     public void close() {
-        members.forEach(Member::close);
-        DurableFiles.deleteTree(directory);
-        assertNoLeaks();
+        killAll();
+        members.forEach(member -> member.client().close());
+        local.close();
+        try {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+        } catch (IllegalStateException shutdown) {
+            // The hook runs already.
+        }
+        try {
+            assertNoLeaks();
+        } finally {
+            DurableFiles.deleteTree(directory);
+        }
+    }
+
+    private void killAll() {
+        members.forEach(Member::killIfRunning);
     }
 
     void assertNoLeaks() {

@@ -2,100 +2,112 @@ package io.leme.store.conformance.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import io.leme.fixtures.Eventually;
 import io.leme.testbed.cluster.CallOutcome;
-import io.leme.testbed.cluster.LocalServer;
+import io.leme.testbed.cluster.LocalMember;
+import io.leme.testbed.cluster.MemberAddress;
 import io.leme.testbed.cluster.ServerProcess;
 import io.leme.testbed.fault.AppliedFault;
-import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.StatusRequest;
 import io.leme.wire.rpc.StatusResponse;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/// A member that a test starts with its own settings, and a client of it. Signals and starts come
-/// from one thread at a time; `client` may be used by many.
-public final class Member extends LocalServer implements AutoCloseable {
-    private static final Duration READY = Duration.ofMinutes(5);
+/// A member of a [Cluster] and a client of it, with methods that fail the test if the process is
+/// not as expected. Signals and starts come from one thread at a time; `client` may be used by
+/// many.
+public final class Member {
     private static final Duration ONE_TRY = Duration.ofSeconds(20);
 
-    private final Program program;
-    private final MemberSettings settings;
-    private final Thread shutdownHook = new Thread(super::kill);
-    private volatile List<String> wrapper = List.of();
+    /// A leader is replaced after three times the usual silence: on a busy machine a process may
+    /// have to wait for a processor that long. Tests that are about this timer name their own.
+    private static final List<String> UNHURRIED =
+            List.of("--heartbeat-interval=200", "--election-timeout=3000");
+
+    private final LocalMember local;
+    private final ClusterPlan plan;
+    private final List<String> flags = new ArrayList<>(UNHURRIED);
+    private final List<String> virtualMachine = new ArrayList<>();
+    private List<MemberAddress> founders;
+    private Path directory;
     private volatile WireClient client;
 
-    /// A member that is not started yet.
-    public Member(Program program, MemberSettings settings) {
-        super(Path.of(settings.log().toString().replaceFirst("\\.log$", "")));
-        this.program = program;
-        this.settings = settings;
-        this.client = new WireClient(address(), settings.transport());
-        Runtime.getRuntime().addShutdownHook(shutdownHook);
+    Member(LocalMember local, ClusterPlan plan, List<MemberAddress> founders) {
+        this.local = local;
+        this.plan = plan;
+        this.founders = founders;
+        this.directory = local.dataDirectory();
+        this.client = new WireClient(address(), plan.transport());
+        flags.addAll(plan.transport().serverFlags());
+        flags.addAll(plan.flags());
     }
 
-    @Override
+    /// Adds flags to all later starts. They override earlier ones.
+    public void addFlags(String... more) {
+        flags.addAll(List.of(more));
+    }
+
+    public void addJavaOptions(List<String> options) {
+        virtualMachine.addAll(options);
+    }
+
+    public void setDirectory(Path other) {
+        directory = other;
+    }
+
+    void setFounders(List<MemberAddress> all) {
+        founders = all;
+    }
+
     public void start() {
-        startUnder(List.of());
+        startWith();
+    }
+
+    /// Starts it with more flags, for this one time.
+    public void startWith(String... more) {
+        start(List.of(), List.of(more));
     }
 
     /// Starts it through a program that replaces itself by the command that follows its words.
     public void startUnder(List<String> words) {
-        assertThat(isAlive()).as("%s runs already", this).isFalse();
-        wrapper = words;
-        unchecked(super::start);
-        client.close();
-        client = new WireClient(address(), settings.transport());
+        start(words, List.of());
     }
 
-    @Override
-    protected List<String> command() throws IOException {
-        Files.createDirectories(settings.log().getParent());
-        var words = new ArrayList<>(List.of("env"));
-        // Both programs read flags from the environment too; a test's flags are those it names.
-        System.getenv().keySet().stream()
-                .filter(name -> name.startsWith("ETCD") || name.startsWith("LEME_"))
-                .forEach(name -> words.addAll(List.of("-u", name)));
-        // RocksDB would start a shell to find out the second.
-        words.addAll(List.of("MALLOC_ARENA_MAX=2", "ROCKSDB_MUSL_LIBC=" + UnpackedRocksDb.IS_MUSL));
-        words.addAll(wrapper);
-        words.addAll(settings.command(program));
-        return words;
+    private void start(List<String> wrapper, List<String> more) {
+        assertThat(isAlive()).as("%s runs already", this).isFalse();
+        var last = Stream.of(List.of(identityAfter()), flags, more).flatMap(List::stream).toList();
+        local.setProgram(plan.program().server(wrapper, virtualMachine).withLastFlags(last));
+        unchecked(local::start);
+        client.close();
+        client = new WireClient(address(), plan.transport());
     }
 
     /// Waits until the member answers a linearizable read; fails with its log when it ends first.
     public void awaitReady() {
-        var request = RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("ready")).build();
-        Eventually.poll(
-                READY,
-                () -> this + " is ready; its log ends:\n" + logTail(),
-                () -> {
-                    running();
-                    var answer = client.call(KVGrpc.getRangeMethod(), request, ONE_TRY);
-                    return Optional.of(answer).filter(CallOutcome::isAnswered);
-                });
+        unchecked(local::awaitReady);
+    }
+
+    public boolean isAlive() {
+        return local.isAlive();
     }
 
     /// Fails if the process has ended by itself.
-    @Override
     public void kill() {
         running().kill();
     }
 
     /// Ends the process, which may be ending by itself.
     public void killIfRunning() {
-        super.kill();
+        local.kill();
     }
 
     public void pause() {
@@ -138,31 +150,52 @@ public final class Member extends LocalServer implements AutoCloseable {
                 && status.getLeader() == status.getHeader().getMemberId();
     }
 
-    public MemberSettings settings() {
-        return settings;
+    public String name() {
+        return local.name();
+    }
+
+    /// Its data directory.
+    public Path directory() {
+        return directory;
+    }
+
+    public Transport transport() {
+        return plan.transport();
     }
 
     /// Its client address.
     public InetSocketAddress address() {
-        return new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.clientPort());
+        int port = local.address().clientUrl().getPort();
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     /// Its client address as `host:port`.
     public String endpoint() {
-        return "127.0.0.1:" + settings.clientPort();
+        return local.address().clientUrl().getAuthority();
+    }
+
+    public URI peerUrl() {
+        return local.address().peerUrl();
+    }
+
+    /// Some words, and then the flags that name the member and its cluster.
+    public String[] identityAfter(String... words) {
+        List<String> identity = local.address().identityFlags(founders, directory);
+        return Stream.concat(Stream.of(words), identity.stream()).toArray(String[]::new);
+    }
+
+    /// The process of the latest start.
+    public ServerProcess process() {
+        return local.process();
     }
 
     /// All lines it ever wrote, over all its processes.
     public List<String> log() {
-        try {
-            return Files.exists(settings.log()) ? Files.readAllLines(settings.log()) : List.of();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
+        return local.pid() < 0 ? List.of() : process().logText().lines().toList();
     }
 
     public String logTail() {
-        return pid() < 0 ? "" : process().logTail();
+        return local.pid() < 0 ? "" : process().logTail();
     }
 
     private ServerProcess running() {
@@ -181,13 +214,7 @@ public final class Member extends LocalServer implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        client.close();
-        killIfRunning();
-        try {
-            Runtime.getRuntime().removeShutdownHook(shutdownHook);
-        } catch (IllegalStateException shutdown) {
-            // The hook runs already.
-        }
+    public String toString() {
+        return name();
     }
 }

@@ -1,9 +1,12 @@
 package io.leme.store.conformance.process;
 
 import io.leme.fixtures.ServerJvm;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.ServerProgram.Kind;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /// What a member runs. Both take the same flags.
 public enum Program {
@@ -20,14 +23,22 @@ public enum Program {
         return valueOf(System.getProperty("leme.conformance.subject", LEME.name()));
     }
 
-    /// The words that start this program, before its flags.
-    ///
+    /// @param wrapper a program that replaces itself by the command that follows its words
     /// @param virtualMachine more options for the store's virtual machine; etcd has none
-    List<String> command(List<String> virtualMachine) {
-        if (this == ETCD) {
-            return List.of("etcd");
-        }
-        return java("io.leme.store.StoreMain", virtualMachine);
+    ServerProgram server(List<String> wrapper, List<String> virtualMachine) {
+        var words = new ArrayList<>(List.of("env"));
+        // Both programs read flags from the environment too; a test's flags are those it names.
+        System.getenv().keySet().stream()
+                .filter(name -> name.startsWith("ETCD") || name.startsWith("LEME_"))
+                .forEach(name -> words.addAll(List.of("-u", name)));
+        // RocksDB would start a shell to find out the second.
+        words.addAll(List.of("MALLOC_ARENA_MAX=2", "ROCKSDB_MUSL_LIBC=" + UnpackedRocksDb.IS_MUSL));
+        words.addAll(wrapper);
+        words.addAll(
+                this == ETCD ? List.of("etcd") : java("io.leme.store.StoreMain", virtualMachine));
+        Kind kind = this == ETCD ? Kind.ETCD : Kind.LEME;
+        return new ServerProgram(
+                name(), kind, words, List.of(), List.of(), List.of(), Optional.empty());
     }
 
     /// The words that start a main class of this build.

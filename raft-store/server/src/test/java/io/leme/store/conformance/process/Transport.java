@@ -3,15 +3,17 @@ package io.leme.store.conformance.process;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
+import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /// How a cluster is spoken to, by clients and by its own members.
 public sealed interface Transport {
-    /// The scheme of the members' URLs.
-    String scheme();
+    /// What the testbed's clients need for it.
+    Optional<Target.Tls> clientFiles();
 
     /// What a member is told about it.
     List<String> serverFlags();
@@ -25,8 +27,8 @@ public sealed interface Transport {
     /// Nothing is encrypted.
     record Plaintext() implements Transport {
         @Override
-        public String scheme() {
-            return "http";
+        public Optional<Target.Tls> clientFiles() {
+            return Optional.empty();
         }
 
         @Override
@@ -52,8 +54,9 @@ public sealed interface Transport {
     /// @param key of the certificate
     record Tls(Path authority, Path certificate, Path key) implements Transport {
         @Override
-        public String scheme() {
-            return "https";
+        public Optional<Target.Tls> clientFiles() {
+            var files = new Target.Tls(authority, Optional.of(certificate), Optional.of(key));
+            return Optional.of(files);
         }
 
         @Override
