@@ -18,5 +18,8 @@ public enum SchedulingRule {
     OVERLAP_LARGE,
     /// While small envelopes arrive, the leader keeps the large ones of all members within one
     /// budget, because a small write would otherwise wait for a large one of each member.
-    SMALL_FIRST
+    SMALL_FIRST,
+    /// After an entry that exceeds that budget, the next large one waits for half its service time,
+    /// because a small write would otherwise always find a large one ahead of it.
+    PAUSE
 }

@@ -3,6 +3,7 @@ package io.leme.store.consensus.groupcommit;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.FORWARD_AT_ONCE;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.JOIN;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.OVERLAP_LARGE;
+import static io.leme.store.consensus.groupcommit.SchedulingRule.PAUSE;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.PIPELINE;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.TURNS;
 
@@ -54,6 +55,9 @@ final class WriteScheduler<W extends Write<?>> {
     /// A slower sync does not raise the budget further, so that a stalled disk can't lift it.
     private static final long MAX_SYNC_NANOS = 50_000_000;
 
+    /// Limits [SchedulingRule#PAUSE] after an outlier, such as a flight during an election.
+    private static final long MAX_PAUSE_NANOS = 50_000_000;
+
     /// From this number of commands, waiting or in flight, callers count as many.
     static final int MANY_COMMANDS = 48;
 
@@ -84,6 +88,7 @@ final class WriteScheduler<W extends Write<?>> {
     private double flightNanos;
     private volatile double syncNanos;
     private long manyCallersUntilNanos;
+    private long pausedUntilNanos;
 
     /// @param roundTripNanos the time that a batch spends in the network
     record Environment(
@@ -105,6 +110,7 @@ final class WriteScheduler<W extends Write<?>> {
         this.environment = environment;
         this.ticker = environment.ticker();
         this.manyCallersUntilNanos = ticker.nanos();
+        this.pausedUntilNanos = ticker.nanos();
         this.maxBatchCommands = maxBatchCommands;
         this.maxBatchBytes = maxBatchBytes;
         this.alarm = new RetryAlarm(environment.timer(), retry);
@@ -141,7 +147,7 @@ final class WriteScheduler<W extends Write<?>> {
     /// Removes the writes of the next batch, if one is due. Otherwise a batch completes later, or
     /// `retry` runs. The caller passes those that do leave to [#begin].
     List<W> poll() {
-        if (heldBytes > 0) {
+        if (heldBytes > 0 && hasPassed(pausedUntilNanos)) {
             long budget = budgetBytes();
             lanes.forEach(lane -> lane.admitDue(budget));
         }
@@ -237,6 +243,15 @@ final class WriteScheduler<W extends Write<?>> {
         flightBatches--;
         flightBytes -= batch.bytes();
         flightCommands -= batch.commands();
+    }
+
+    /// Applies [SchedulingRule#PAUSE] to the held writes, after a batch has completed.
+    void pauseAfter(Batch<W> batch) {
+        if (uses(PAUSE) && batch.bytes() > budgetBytes()) {
+            long nowNanos = ticker.nanos();
+            long service = nowNanos - batch.leftNanos() - environment.roundTripNanos().getAsLong();
+            pausedUntilNanos = nowNanos + Math.min(service / 2, MAX_PAUSE_NANOS);
+        }
     }
 
     /// Limits the effect of an outlier, such as a flight of seconds during an election.

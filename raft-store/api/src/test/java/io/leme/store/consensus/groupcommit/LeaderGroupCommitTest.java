@@ -6,11 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class LeaderGroupCommitTest {
     private static final int MAX_ENTRY_BYTES = 10;
@@ -20,13 +25,14 @@ final class LeaderGroupCommitTest {
     private final List<String> entries = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> answers = new ArrayList<>();
+    private final Map<Duration, Runnable> alarms = new HashMap<>();
     private final ManualTicker ticker = new ManualTicker();
     private final LeaderGroupCommit leader =
             new LeaderGroupCommit(
                     new LeaderGroupCommit.Log(this::log, MAX_ENTRY_BYTES, () -> 0),
                     EnumSet.allOf(SchedulingRule.class),
                     ticker,
-                    (_, _) -> {});
+                    (delay, task) -> alarms.put(delay, task));
 
     @Test
     void envelopesThatMeetAnEntryLeaveTogetherAfterIt() {
@@ -90,6 +96,26 @@ final class LeaderGroupCommitTest {
 
         outcomes.get(1).complete(new Outcome.Unknown("deposed"));
         assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two", WHOLE_BUDGET);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 10", "900, 50"})
+    void onlyLargeEnvelopesWaitAfterAnEntryThatExceedsTheBudget(int flightMillis, int pauseMillis) {
+        String oversized = WHOLE_BUDGET + "x";
+        append("one");
+        outcomes.getFirst().complete(new Outcome.Committed());
+        append(oversized, LARGE);
+        ticker.advance(Duration.ofMillis(flightMillis));
+
+        outcomes.get(1).complete(new Outcome.Committed());
+        append("two");
+        assertThat(entries).containsExactly("one", oversized, "two");
+
+        Duration pause = Duration.ofMillis(pauseMillis);
+        assertThat(alarms).containsOnlyKeys(pause);
+        ticker.advance(pause);
+        alarms.get(pause).run();
+        assertThat(entries).containsExactly("one", oversized, "two", LARGE);
     }
 
     @Test

@@ -60,7 +60,7 @@ final class SchedulingGainsTest {
         Load load =
                 switch (rule) {
                     case TURNS -> Load.BESIDE_FLOOD;
-                    case SMALL_FIRST -> Load.BESIDE_LARGE_FLOOD;
+                    case SMALL_FIRST, PAUSE -> Load.BESIDE_LARGE_FLOOD;
                     case FORWARD_AT_ONCE -> Load.FEW_CALLERS;
                     case JOIN -> Load.MANY_CALLERS;
                     case PIPELINE -> Load.DISTANT;
@@ -86,7 +86,7 @@ final class SchedulingGainsTest {
         long flightNanos = load.hardware.roundTripNanos() + 5 * MILLI;
         store.time.runFor(20 * flightNanos);
         measured.latencies = new LongSummaryStatistics();
-        store.time.runFor(60 * flightNanos);
+        store.time.runFor(400 * flightNanos);
 
         assertThat(measured.latencies.getCount()).isGreaterThan(5);
         return measured.latencies.getAverage();
