@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the keys of a sorted range. The scan has to see all keys, but only as many as the limit
 /// are kept, and without their values unless the range is sorted by value.
@@ -23,6 +24,9 @@ final class SortedRangeCollector implements KeySink {
     private final Comparator<VersionedKeyValue> order;
     private final List<VersionedKeyValue> firstKeys = new ArrayList<>();
     private long valueBytes;
+
+    /// The last key within the limit at the latest sort. No key that sorts after it is needed.
+    private @Nullable VersionedKeyValue lastKept;
 
     SortedRangeCollector(Range request, Comparator<VersionedKeyValue> order) {
         this.sortsValues = request.target() == SortTarget.VALUE;
@@ -38,7 +42,11 @@ final class SortedRangeCollector implements KeySink {
     @Override
     public void take(Bytes key, ByteBuffer value, long create, long mod, long version, long lease) {
         Bytes keptValue = sortsValues ? Bytes.from(value) : Bytes.EMPTY;
-        firstKeys.add(new VersionedKeyValue(key, keptValue, create, mod, version, lease));
+        var next = new VersionedKeyValue(key, keptValue, create, mod, version, lease);
+        if (lastKept != null && order.compare(next, lastKept) >= 0) {
+            return;
+        }
+        firstKeys.add(next);
         if (firstKeys.size() >= 2L * limit + SPARE) {
             var _ = sorted();
         }
@@ -65,6 +73,7 @@ final class SortedRangeCollector implements KeySink {
         firstKeys.sort(order);
         if (firstKeys.size() > limit) {
             firstKeys.subList(limit, firstKeys.size()).clear();
+            lastKept = firstKeys.getLast();
         }
         return firstKeys;
     }
