@@ -85,6 +85,15 @@ class SavedIndexTest {
     }
 
     @Test
+    void itIsBuiltAgainIfItHasMissedManyMoreUpdatesThanItHasObjects() {
+        for (int i = 0; i < 100_000; i++) {
+            pods.put("n0/p0", "", "", "");
+        }
+
+        assertIsBuiltAgain();
+    }
+
+    @Test
     void itIsBuiltAgainIfOnlyReadsOfItsRevisionTimeOut() {
         pods.beforeCount = revision -> timeOutIf(revision > 0 && revision < pods.keys.revision());
 
@@ -95,6 +104,17 @@ class SavedIndexTest {
     void itIsContinuedAfterAnOutageOfTheStore() {
         var counts = new AtomicInteger();
         pods.beforeCount = _ -> timeOutIf(List.of(2, 3).contains(counts.incrementAndGet()));
+
+        restart();
+
+        assertThat(counts.get()).isGreaterThan(3);
+        assertThat(pods.scanned).hasValue(0);
+    }
+
+    @Test
+    void itIsContinuedAfterOneTimeoutOfItsCheck() {
+        var counts = new AtomicInteger();
+        pods.beforeCount = _ -> timeOutIf(counts.incrementAndGet() == 2);
 
         restart();
 

@@ -26,6 +26,13 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
     private static final Logger LOG = LoggerFactory.getLogger(SavedIndexes.class);
     private static final String OTHER_HISTORY = "the store has another history";
 
+    /// A watch catches up with this many in seconds.
+    private static final long FEW_REVISIONS = 100_000;
+
+    /// One timeout may be due to an election. After two, the old revision is slow to read, and more
+    /// attempts would only add load.
+    private static final int CHECKS = 2;
+
     /// Replaces the saved index by an empty one.
     TypeIndex create() {
         var random = new SecureRandom();
@@ -95,24 +102,28 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
         if (Math.max(progress.revision, progress.oldest) > current) {
             return Optional.of(OTHER_HISTORY);
         }
-        try {
-            // Rebuilds if the kind has more than doubled, because a scan is faster than a watch.
-            if (source.count(current) > 2 * (progress.objects + Math.max(0, progress.remaining))) {
-                return Optional.of("it lacks most objects");
-            }
-            return source.continues(index.lineage(), progress.revision) && agreesWithStore(index)
-                    ? Optional.empty()
-                    : Optional.of(OTHER_HISTORY);
-        } catch (ApiException failure) {
-            if (failure.is(StatusReason.SERVER_TIMEOUT)) {
-                // This count throws if the store is down, so an outage keeps the index. If it
-                // succeeds, only the old revision is slow to read, and retries would add load.
-                var _ = source.count(current);
-                return Optional.of("the store takes too long to read its revision");
-            }
-            failure.throwUnless(StatusReason.EXPIRED);
-            return Optional.of("the changes since are compacted");
+        // A scan is faster than a watch that has more to read.
+        long objects = progress.objects + Math.max(0, progress.remaining);
+        if (current - progress.revision > Math.max(FEW_REVISIONS, objects)
+                || source.count(current) > 2 * objects) {
+            return Optional.of("it is far behind");
         }
+        for (int attempt = 0; attempt < CHECKS; attempt++) {
+            try {
+                return source.continues(index.lineage(), progress.revision)
+                                && agreesWithStore(index)
+                        ? Optional.empty()
+                        : Optional.of(OTHER_HISTORY);
+            } catch (ApiException failure) {
+                if (!failure.is(StatusReason.SERVER_TIMEOUT)) {
+                    failure.throwUnless(StatusReason.EXPIRED);
+                    return Optional.of("the changes since are compacted");
+                }
+                // This count throws if the store is down, so an outage keeps the index.
+                var _ = source.count(current);
+            }
+        }
+        return Optional.of("the store takes too long to read its revision");
     }
 
     /// Compares the number of objects and the last change, because etcd has no lineage that would
