@@ -51,10 +51,8 @@ jvm() {
   case $main in
     *StoreMain)
       add_server_options "$main" 160 store member
-      # A full collection then returns the old generation that a backlog has left. The JVM would refuse
-      # one of these limits beside a user's value of the other.
-      [[ ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${LEME_JAVA_OPTS:-}${_JAVA_OPTIONS:-} == *HeapFreeRatio* ]] \
-        || words+=(-XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30)
+      # A full collection then returns the old generation that a backlog has left.
+      limit_free_heap 10 30
       ;;
     *CeilingMain) add_server_options "$main" 160 store ;;
     *GatewayMain | *LemeMain) add_server_options "$main" 64 gateway ;;

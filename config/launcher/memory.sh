@@ -102,6 +102,12 @@ find_own_heap() {
   ((own_initial > 0)) || own_initial=$(((ram > 0 ? ram : memory) * initial_percent / 100))
 }
 
+# limit_free_heap MIN MAX: in percent. The JVM would refuse one of the limits beside a user's value of the other.
+limit_free_heap() {
+  [[ ${JAVA_TOOL_OPTIONS:-}${JDK_JAVA_OPTIONS:-}${LEME_JAVA_OPTS:-}${_JAVA_OPTIONS:-} == *HeapFreeRatio* ]] \
+    || words+=("-XX:MinHeapFreeRatio=$1" "-XX:MaxHeapFreeRatio=$2")
+}
+
 # size_server MAIN-CLASS YOUNG: adds to `words` the sizes that fit into `memory`. YOUNG is the usual
 # limit of the young generation. Sets `processor_limit` if there are more processors than fit.
 size_server() {
@@ -131,6 +137,8 @@ size_server() {
   # would pay too much for its write barriers.
   if ((gateway && heap >= 768)) && [[ ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
     words+=("@$parts/large-gateway.options")
+    # Leaves room for the young generation, and for the garbage between two markings.
+    limit_free_heap 60 100
     gateway=0 young=$((heap / 8 > young ? heap / 8 : young))
   fi
   # One thread would pause a member for seconds to collect a large heap.
