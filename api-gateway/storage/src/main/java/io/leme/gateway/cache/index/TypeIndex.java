@@ -15,7 +15,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /// The rows and postings of one type. All methods may throw [IndexFailure].
@@ -99,7 +101,7 @@ final class TypeIndex {
         write(batch -> {
             for (Entry each : changes) {
                 progress.changed = each.name.path();
-                replace(row(progress.changed), each, revision, batch);
+                replace(row(progress.changed), each, revision, batch::put);
             }
             progress.revision = revision;
             if (!seen.isEmpty() && !seen.equals(lineage)) {
@@ -114,11 +116,14 @@ final class TypeIndex {
     synchronized void add(IndexSource.Chunk chunk, List<Entry> entries) {
         Set<String> changed = database.scan(keys.of(Table.ROWS, chunk.next()), this::pathsAhead);
         write(batch -> {
+            // RocksDB inserts a key faster if it follows the one before.
+            var sorted = new TreeMap<byte[], byte[]>(Arrays::compareUnsigned);
             for (Entry each : entries) {
                 if (changed.isEmpty() || !changed.contains(each.name.path())) {
-                    replace(IndexRow.NONE, each, chunk.revision(), batch);
+                    replace(IndexRow.NONE, each, chunk.revision(), sorted::put);
                 }
             }
+            sorted.forEach(batch::put);
             progress.oldest = Math.max(progress.oldest, chunk.revision());
             progress.position = chunk.next();
             progress.remaining = chunk.remaining();
@@ -135,23 +140,24 @@ final class TypeIndex {
         return paths;
     }
 
-    private void replace(IndexRow before, Entry entry, long revision, IndexDatabase.Batch batch) {
+    private void replace(
+            IndexRow before, Entry entry, long revision, BiConsumer<byte[], byte[]> put) {
         byte[] path = entry.name.path().getBytes(StandardCharsets.UTF_8);
         IndexRow after = entry.row;
         for (long term : after.terms()) {
             if (IndexTerms.hasPostings(term) && !before.has(term)) {
-                batch.put(keys.of(Table.POSTINGS, term, path), PRESENT);
+                put.accept(keys.of(Table.POSTINGS, term, path), PRESENT);
             }
         }
         for (long term : before.terms()) {
             if (IndexTerms.hasPostings(term) && !after.has(term)) {
-                mark(keys.of(Table.POSTINGS, term, path), revision, batch);
+                mark(keys.of(Table.POSTINGS, term, path), revision, put);
             }
         }
         if (after.exists()) {
-            batch.put(keys.of(Table.ROWS, path), after.after(before).encode());
+            put.accept(keys.of(Table.ROWS, path), after.after(before).encode());
         } else {
-            mark(keys.of(Table.ROWS, path), revision, batch);
+            mark(keys.of(Table.ROWS, path), revision, put);
         }
         progress.count(
                 Boolean.compare(after.exists(), before.exists()),
@@ -166,9 +172,9 @@ final class TypeIndex {
         }
     }
 
-    private void mark(byte[] key, long revision, IndexDatabase.Batch batch) {
-        batch.put(key, IndexRow.mark(revision));
-        batch.put(keys.of(Table.MARKS, revision, key), PRESENT);
+    private void mark(byte[] key, long revision, BiConsumer<byte[], byte[]> put) {
+        put.accept(key, IndexRow.mark(revision));
+        put.accept(keys.of(Table.MARKS, revision, key), PRESENT);
     }
 
     /// Deletes some of the marks up to a revision. A scan still needs them.
