@@ -83,11 +83,15 @@ final class NamespaceReconciler {
     private void publish(AuthorityBundle own, String namespace) {
         ObjectNode map = SystemObjectsBootstrap.object("v1", "ConfigMap", CA_CONFIG_MAP);
         map.withObject("/metadata/annotations").put("kubernetes.io/description", CA_DESCRIPTION);
-        map.putObject("data").put("ca.crt", AuthorityBundle.text(own.current()));
+        String text = AuthorityBundle.text(own.current());
+        map.putObject("data").put("ca.crt", text);
         ensuring.ensure(CONFIG_MAPS, namespace, map);
         Resource maps = ensuring.resource(CONFIG_MAPS);
         var name = new NamespacedName(namespace, CA_CONFIG_MAP);
         ObjectNode stored = maps.get(name, "").copy();
+        if (bundle(stored).equals(text)) {
+            return;
+        }
         List<X509Certificate> published = AuthorityBundle.parse(bundle(stored));
         List<X509Certificate> merged = own.mergedInto(published);
         if (merged.equals(published)) {
