@@ -22,6 +22,10 @@ final class IndexProgress {
     /// The keys that the scan has yet to read; 0 when it is complete, and -1 before it has begun.
     volatile long remaining = -1;
 
+    /// The sum of `objects` and `remaining` after the last chunk. Within a chunk only `objects`
+    /// moves.
+    private volatile long expected;
+
     /// The path at which the scan goes on.
     volatile String position = "";
 
@@ -35,12 +39,26 @@ final class IndexProgress {
         progress.oldest = in.getLong();
         progress.objects = in.getLong();
         progress.unreadable = in.getLong();
-        progress.remaining = in.getLong();
+        progress.setRemaining(in.getLong());
         byte[] position = new byte[in.getInt()];
         in.get(position);
         progress.position = IndexKeys.text(position, 0);
         progress.changed = IndexKeys.text(value, in.position());
         return progress;
+    }
+
+    /// Called when `objects` has all of a chunk.
+    void setRemaining(long keys) {
+        expected = objects + keys;
+        remaining = keys;
+    }
+
+    /// Its objects and remaining keys add up to the same number while a chunk is being added.
+    IndexedObjects.Status status() {
+        long unread = remaining;
+        long indexed = objects;
+        long left = unread > 0 ? Math.max(1, expected - indexed) : unread;
+        return new IndexedObjects.Status(indexed, left, unreadable, oldest);
     }
 
     byte[] encode() {

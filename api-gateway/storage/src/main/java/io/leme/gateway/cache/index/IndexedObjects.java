@@ -77,9 +77,7 @@ public final class IndexedObjects {
     }
 
     public Status status() {
-        return keeper.ask(index -> index.progress)
-                .map(each -> new Status(each.objects, each.remaining, each.unreadable, each.oldest))
-                .orElse(Status.NONE);
+        return keeper.ask(index -> index.progress.status()).orElse(Status.NONE);
     }
 
     /// The bytes of the objects of each namespace that the index has so far.

@@ -126,7 +126,7 @@ final class TypeIndex {
             sorted.forEach(batch::put);
             progress.oldest = Math.max(progress.oldest, chunk.revision());
             progress.position = chunk.next();
-            progress.remaining = chunk.remaining();
+            progress.setRemaining(chunk.remaining());
         });
     }
 
