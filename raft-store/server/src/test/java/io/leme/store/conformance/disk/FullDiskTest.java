@@ -43,7 +43,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -103,7 +102,6 @@ class FullDiskTest {
             Member full = cluster.member(0);
             full.setDirectory(disk.root().resolve("data"));
             Member other = cluster.member(1);
-            List<Member> all = cluster.members();
             cluster.startAll();
             var watch = full.client().open(WatchGrpc.getWatchMethod());
             watch.send(
