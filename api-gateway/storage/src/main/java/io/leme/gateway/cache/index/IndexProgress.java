@@ -47,13 +47,13 @@ final class IndexProgress {
         return progress;
     }
 
-    /// Called when `objects` has all of a chunk.
+    /// Must be called after the objects of a chunk have been counted.
     void setRemaining(long keys) {
         expected = objects + keys;
         remaining = keys;
     }
 
-    /// Its objects and remaining keys add up to the same number while a chunk is being added.
+    /// Derives the remaining keys from `expected`, so that the total is stable during a chunk.
     IndexedObjects.Status status() {
         long unread = remaining;
         long indexed = objects;

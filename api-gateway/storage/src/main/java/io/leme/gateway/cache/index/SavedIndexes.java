@@ -26,7 +26,7 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
     private static final Logger LOG = LoggerFactory.getLogger(SavedIndexes.class);
     private static final String OTHER_HISTORY = "the store has another history";
 
-    /// A watch catches up with this many in seconds.
+    /// A lag of up to this many revisions causes no rebuild, because a watch replays it quickly.
     private static final long FEW_REVISIONS = 100_000;
 
     /// One timeout may be due to an election. After two, the old revision is slow to read, and more
@@ -102,7 +102,7 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
         if (Math.max(progress.revision, progress.oldest) > current) {
             return Optional.of(OTHER_HISTORY);
         }
-        // A scan is faster than a watch that has more to read.
+        // Rebuilds an index that is far behind, because a scan is then faster than a watch.
         long objects = progress.objects + Math.max(0, progress.remaining);
         if (current - progress.revision > Math.max(FEW_REVISIONS, objects)
                 || source.count(current) > 2 * objects) {

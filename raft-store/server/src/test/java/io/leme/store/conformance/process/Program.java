@@ -31,7 +31,7 @@ public enum Program {
         System.getenv().keySet().stream()
                 .filter(name -> name.startsWith("ETCD") || name.startsWith("LEME_"))
                 .forEach(name -> words.addAll(List.of("-u", name)));
-        // RocksDB would start a shell to find out the second.
+        // Without ROCKSDB_MUSL_LIBC, RocksDB would start a shell to detect the C library.
         words.addAll(List.of("MALLOC_ARENA_MAX=2", "ROCKSDB_MUSL_LIBC=" + UnpackedRocksDb.IS_MUSL));
         words.addAll(wrapper);
         words.addAll(

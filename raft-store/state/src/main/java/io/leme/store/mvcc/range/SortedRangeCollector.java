@@ -25,7 +25,7 @@ final class SortedRangeCollector implements KeySink {
     private final List<VersionedKeyValue> firstKeys = new ArrayList<>();
     private long valueBytes;
 
-    /// The last key within the limit at the latest sort. No key that sorts after it is needed.
+    /// The last key that the latest sort kept. Keys that do not sort before it are skipped.
     private @Nullable VersionedKeyValue lastKept;
 
     SortedRangeCollector(Range request, Comparator<VersionedKeyValue> order) {
