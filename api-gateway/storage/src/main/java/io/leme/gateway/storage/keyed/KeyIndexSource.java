@@ -23,11 +23,12 @@ record KeyIndexSource(
                 pages.range(type.keyPrefix() + from, end(), ChunkedRange.ALWAYS_NEWEST);
         return () -> {
             KeySpace.Found found = errors.call("list", () -> range.next(Long.MAX_VALUE));
-            return new Chunk(
-                    found.revision(),
-                    range.position().substring(type.keyPrefix().length()),
-                    found.count() - found.entries().size(),
-                    () -> decode(found.entries()));
+            String next = range.position().substring(type.keyPrefix().length());
+            long remaining = found.count() - found.entries().size();
+            if (remaining > 0) {
+                range.readAhead(Long.MAX_VALUE);
+            }
+            return new Chunk(found.revision(), next, remaining, () -> decode(found.entries()));
         };
     }
 
