@@ -19,15 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Reconciles namespaces for as long as the gateway runs: active ones get their service account and
 /// CA certificate, terminating ones are emptied and finalized.
 ///
-/// Threads. Three follow the namespaces and those two objects. One reconciles active namespaces,
-/// and [#DELETION_THREADS] others the terminating ones, so that a new namespace never waits for the
-/// deletion of a large one.
+/// Threads. Three follow the namespaces and those two objects. One reconciles new namespaces, one
+/// checks the old ones, and [#DELETION_THREADS] empty the terminating ones, so that a new namespace
+/// waits neither for the thousands that a start finds nor for the deletion of a large one.
 public final class NamespaceController implements AutoCloseable {
     /// The delay between the deletion of a namespace and that of its content, about as long as in
     /// Kubernetes. Objects admitted by a gateway that had not yet seen the deletion are stored by
@@ -39,9 +40,15 @@ public final class NamespaceController implements AutoCloseable {
     private static final ExponentialBackoff BACKOFF =
             ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
+    /// A namespace that was created longer ago seldom lacks anything.
+    private static final Duration NEW_FOR = Duration.ofMinutes(5);
+
+    private static final long MAX_PAUSE_NANOS = 100_000_000;
+
     private final Duration deletionDelay;
     private final InstantSource clock;
     private final WorkQueue<String> activeQueue;
+    private final WorkQueue<String> oldQueue;
     private final WorkQueue<String> terminatingQueue;
     private final List<ResourceReflector> followers = new ArrayList<>();
 
@@ -61,6 +68,12 @@ public final class NamespaceController implements AutoCloseable {
                         1,
                         BACKOFF,
                         reconciler::reconcileActive);
+        this.oldQueue =
+                new WorkQueue<>(
+                        QueueThreads.platform("namespace-checks"),
+                        1,
+                        BACKOFF,
+                        name -> reconcileAndPause(reconciler, name));
         this.terminatingQueue =
                 new WorkQueue<>(
                         QueueThreads.platform("namespace-emptying"),
@@ -88,6 +101,16 @@ public final class NamespaceController implements AutoCloseable {
                                     open,
                                     map -> !NamespaceReconciler.bundle(map).contains("-BEGIN")));
         }
+    }
+
+    /// Works for a quarter of the time, because requests and indexes need the processors after a
+    /// start.
+    private static boolean reconcileAndPause(NamespaceReconciler reconciler, String name)
+            throws InterruptedException {
+        long start = System.nanoTime();
+        boolean done = reconciler.reconcileActive(name);
+        TimeUnit.NANOSECONDS.sleep(Math.min(3 * (System.nanoTime() - start), MAX_PAUSE_NANOS));
+        return done;
     }
 
     private void follow(
@@ -137,6 +160,7 @@ public final class NamespaceController implements AutoCloseable {
     @Override
     public void close() {
         activeQueue.close();
+        oldQueue.close();
         terminatingQueue.close();
         followers.forEach(ResourceReflector::close);
     }
@@ -156,10 +180,14 @@ public final class NamespaceController implements AutoCloseable {
                                 delay -> terminatingQueue.addAfter(meta.name(), delay),
                                 () -> {
                                     active.add(meta.name());
-                                    activeQueue.add(meta.name());
+                                    (isOld(meta) ? oldQueue : activeQueue).add(meta.name());
                                 });
             }
         }
+    }
+
+    private boolean isOld(ObjectMeta meta) {
+        return meta.creationTimestamp().filter(clock.instant().minus(NEW_FOR)::isAfter).isPresent();
     }
 
     /// The rest of the delay. It never exceeds the whole delay, even if the clock of the gateway

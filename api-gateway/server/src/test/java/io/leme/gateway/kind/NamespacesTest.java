@@ -12,6 +12,7 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.codec.patch.PatchType;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -206,6 +208,41 @@ class NamespacesTest extends EngineFixture {
             eventually(() -> hasDefaultAccount("new"));
         }
         assertThat(isThere("large")).isTrue();
+    }
+
+    @Test
+    void aNewNamespaceDoesNotWaitForTheOldOnes() {
+        var checking = new CountDownLatch(1);
+        var release = new Semaphore(0);
+        var blocked =
+                new NamespaceControllerSettings(
+                        true,
+                        true,
+                        Optional.of(() -> {
+                            if (checking.getCount() > 0) {
+                                checking.countDown();
+                                release.acquireUninterruptibly();
+                            }
+                            return chores.rootAuthorities().orElseThrow().get();
+                        }),
+                        _ -> false,
+                        _ -> _ -> false);
+        InstantSource later = InstantSource.fixed(NOW.plus(Duration.ofDays(1)));
+
+        try (var _ = NamespaceController.start(() -> catalog, blocked, Duration.ZERO, later)) {
+            try {
+                eventually(() -> checking.getCount() == 0);
+                String created =
+                        "{'kind':'Namespace','apiVersion':'v1','metadata':{'name':'new',"
+                                + "'creationTimestamp':'%s'}}".formatted(later.instant());
+                keys.put("/registry/namespaces/new", JsonText.compact(tree(created)), 0);
+                eventually(() -> hasDefaultAccount("new"));
+                assertThat(hasDefaultAccount("kube-system")).isFalse();
+            } finally {
+                release.release();
+            }
+            eventually(() -> hasDefaultAccount("kube-system"));
+        }
     }
 
     /// A resource whose objects take for ever to be deleted.
