@@ -138,7 +138,7 @@ size_server() {
   if ((gateway && heap >= 768)) && [[ ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
     words+=("@$parts/large-gateway.options")
     # Leaves room for the young generation, and for the garbage between two markings.
-    limit_free_heap 60 100
+    [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 60 100
     gateway=0 young=$((heap / 8 > young ? heap / 8 : young))
   fi
   # One thread would pause a member for seconds to collect a large heap.
