@@ -45,7 +45,7 @@ public final class IndexDatabase implements AutoCloseable {
 
     /// The number of sorted runs that starts a compaction. The index uses universal compaction,
     /// because postings arrive unsorted, and leveled compaction would rewrite them many times.
-    private static final int SORTED_RUNS = 16;
+    private static final int SORTED_RUNS = 32;
 
     /// Writes never wait for compactions, because the watches of clients would wait too.
     private static final int NO_STALL = 1 << 20;
