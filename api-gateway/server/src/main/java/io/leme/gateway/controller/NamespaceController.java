@@ -6,6 +6,8 @@ import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceReflector;
 import io.leme.gateway.storage.ObjectWatch;
 import io.leme.gateway.storage.WatchSignal;
+import io.leme.machinery.clock.MonotonicTime;
+import io.leme.machinery.clock.Timers;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
@@ -19,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -43,7 +44,7 @@ public final class NamespaceController implements AutoCloseable {
     /// A namespace that was created longer ago seldom lacks anything.
     private static final Duration NEW_FOR = Duration.ofMinutes(5);
 
-    private static final long MAX_PAUSE_NANOS = 100_000_000;
+    private static final Duration MAX_PAUSE = Duration.ofMillis(100);
 
     private final Duration deletionDelay;
     private final InstantSource clock;
@@ -68,12 +69,13 @@ public final class NamespaceController implements AutoCloseable {
                         1,
                         BACKOFF,
                         reconciler::reconcileActive);
+        QueueThreads checks = QueueThreads.platform("namespace-checks");
         this.oldQueue =
                 new WorkQueue<>(
-                        QueueThreads.platform("namespace-checks"),
+                        checks,
                         1,
                         BACKOFF,
-                        name -> reconcileAndPause(reconciler, name));
+                        name -> reconcileAndPause(reconciler, name, checks.timers()));
         this.terminatingQueue =
                 new WorkQueue<>(
                         QueueThreads.platform("namespace-emptying"),
@@ -105,11 +107,13 @@ public final class NamespaceController implements AutoCloseable {
 
     /// Works for a quarter of the time, because requests and indexes need the processors after a
     /// start.
-    private static boolean reconcileAndPause(NamespaceReconciler reconciler, String name)
+    private static boolean reconcileAndPause(
+            NamespaceReconciler reconciler, String name, Timers timers)
             throws InterruptedException {
-        long start = System.nanoTime();
+        MonotonicTime start = timers.now();
         boolean done = reconciler.reconcileActive(name);
-        TimeUnit.NANOSECONDS.sleep(Math.min(3 * (System.nanoTime() - start), MAX_PAUSE_NANOS));
+        Duration pause = start.until(timers.now()).multipliedBy(3);
+        Thread.sleep(pause.compareTo(MAX_PAUSE) > 0 ? MAX_PAUSE : pause);
         return done;
     }
 
