@@ -349,11 +349,11 @@ public final class ApiObject {
         return known == null ? remember(field, reader.apply(view(), field).intern()) : known;
     }
 
-    /// Like [#field(String, BiFunction)], for a reader of many similar objects.
+    /// Like [#field(String, BiFunction)], for a reader that has a [#view] already.
     public String field(
-            String field, BiFunction<ObjectNode, String, String> reader, TextTree.Series series) {
+            String field, BiFunction<ObjectNode, String, String> reader, ObjectNode view) {
         String known = knownField(field);
-        return known == null ? remember(field, reader.apply(view(series), field).intern()) : known;
+        return known == null ? remember(field, reader.apply(view, field).intern()) : known;
     }
 
     private String remember(String field, String value) {

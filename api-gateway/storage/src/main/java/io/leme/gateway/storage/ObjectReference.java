@@ -2,7 +2,7 @@ package io.leme.gateway.storage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.codec.text.JsonCursor;
+import io.leme.machinery.meta.ObjectMeta;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,45 +27,27 @@ public record ObjectReference(String text) {
 
     /// The references of an object, each once.
     public static List<ObjectReference> of(ApiObject object) {
+        return of(object, object.meta());
+    }
+
+    /// For a caller that has read the object's metadata already.
+    public static List<ObjectReference> of(ApiObject object, ObjectMeta meta) {
         if (object.readError() != null) {
             return List.of(UNREADABLE);
         }
         Set<ObjectReference> found = new LinkedHashSet<>();
-        var cursor = new JsonCursor(object.json(), 0);
-        boolean hasMetadata = cursor.find("metadata") && cursor.enter('{');
-        while (hasMetadata && cursor.nextField()) {
-            switch (cursor.string()) {
-                case "ownerReferences" -> addOwners(cursor, found);
-                case "deletionTimestamp" -> {
-                    if (cursor.scalar().isTextual()) {
-                        found.add(COLLECTABLE);
-                    }
-                }
-                default -> cursor.skip();
-            }
+        for (JsonNode each : meta.metadata().path("ownerReferences")) {
+            found.add(COLLECTABLE);
+            found.add(owner(each.path("uid").asText("")));
         }
-        cursor.moveTo(0);
+        if (meta.isTerminating()) {
+            found.add(COLLECTABLE);
+        }
         if (object.name().namespace().isEmpty()
-                && cursor.find("kind")
-                && cursor.scalar().asText("").equals("PersistentVolume")) {
+                && object.view().path("kind").asText("").equals("PersistentVolume")) {
             JsonNode claim = object.view().at("/spec/claimRef");
             found.add(claim(claim.path("namespace").asText(""), claim.path("name").asText("")));
         }
         return List.copyOf(found);
-    }
-
-    private static void addOwners(JsonCursor cursor, Set<ObjectReference> found) {
-        boolean isList = cursor.enter('[');
-        while (isList && cursor.nextElement()) {
-            found.add(COLLECTABLE);
-            boolean isObject = cursor.enter('{');
-            while (isObject && cursor.nextField()) {
-                if (cursor.string().equals("uid")) {
-                    found.add(owner(cursor.scalar().asText("")));
-                } else {
-                    cursor.skip();
-                }
-            }
-        }
     }
 }

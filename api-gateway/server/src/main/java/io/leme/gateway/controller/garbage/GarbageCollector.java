@@ -191,7 +191,7 @@ public final class GarbageCollector implements AutoCloseable {
         } else if (node.terminating() || !node.owners().isEmpty() || !waiting.isEmpty()) {
             ApiObject previous = change.previous();
             List<OwnerGraphNode.Owner> before =
-                    previous == null ? List.of() : OwnerGraphNode.of(resource, previous).owners();
+                    previous == null ? List.of() : OwnerGraphNode.ownersOf(previous.meta());
             if (!before.equals(node.owners())) {
                 wake(before);
             }

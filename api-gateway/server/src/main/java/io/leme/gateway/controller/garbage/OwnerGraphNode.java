@@ -47,6 +47,17 @@ record OwnerGraphNode(
 
     static OwnerGraphNode of(Resource resource, ApiObject object) {
         ObjectMeta meta = object.meta();
+        return new OwnerGraphNode(
+                resource,
+                object.name(),
+                meta.uid(),
+                object.resourceVersion(),
+                ownersOf(meta),
+                policyOf(meta.finalizers()),
+                meta.isTerminating());
+    }
+
+    static List<Owner> ownersOf(ObjectMeta meta) {
         List<Owner> owners = new ArrayList<>();
         for (JsonNode each : meta.metadata().path("ownerReferences")) {
             owners.add(
@@ -57,14 +68,7 @@ record OwnerGraphNode(
                             each.path("name").asText(""),
                             each.path("blockOwnerDeletion").asBoolean(false)));
         }
-        return new OwnerGraphNode(
-                resource,
-                object.name(),
-                meta.uid(),
-                object.resourceVersion(),
-                owners,
-                policyOf(meta.finalizers()),
-                meta.isTerminating());
+        return owners;
     }
 
     private static PropagationPolicy policyOf(List<String> finalizers) {

@@ -1,5 +1,6 @@
 package io.leme.gateway.cache.objects;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.storage.ObjectReference;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.StoredType;
@@ -8,6 +9,7 @@ import io.leme.machinery.codec.text.TextTree;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,10 +55,14 @@ public final class ObjectSet {
     /// collectable for that to be one.
     private List<String> termsOf(ApiObject object) {
         List<String> terms = new ArrayList<>();
+        ObjectMeta meta = object.meta();
         if (indexesNodes) {
-            terms.add(NODE_NAME + object.field(NODE_NAME, type.fields(), series));
+            // One view serves both, so that the metadata of a large pod is not scanned again.
+            ObjectNode view = object.view(series);
+            terms.add(NODE_NAME + object.field(NODE_NAME, type.fields(), view));
+            meta = ObjectMeta.of(view);
         }
-        for (ObjectReference each : ObjectReference.of(object)) {
+        for (ObjectReference each : ObjectReference.of(object, meta)) {
             if (!each.equals(ObjectReference.COLLECTABLE)) {
                 terms.add(each.text());
             }
