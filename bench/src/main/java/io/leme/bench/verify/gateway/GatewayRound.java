@@ -27,6 +27,7 @@ import io.leme.testbed.fault.GatewayFaultKind;
 import io.leme.testbed.fault.NamedFault;
 import io.leme.testbed.fault.StoreFaults;
 import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Target;
 import java.io.IOException;
 import java.net.URI;
@@ -96,7 +97,7 @@ public record GatewayRound(
         return List.of(g1, g2);
     }
 
-    /// Runs a gateway of another cluster until it has indexed the objects that every cluster has.
+    /// Runs a gateway of another cluster until it has an index, which it begins after it is ready.
     private void makeForeignIndex(Path home, List<String> flags)
             throws IOException, InterruptedException {
         Path directory = Files.createDirectory(home.resolveSibling("other-cluster"));
@@ -105,6 +106,10 @@ public record GatewayRound(
                                 ServerProgram.leme(javaOptions), 1, directory, Network.FAULTY);
                 var gateway = FaultyGateway.start(home, other.clientUrls(), javaOptions, flags)) {
             gateway.server().awaitReady();
+            Path database = home.resolve("index/0/CURRENT");
+            if (!Polling.until(Duration.ofMinutes(1), () -> Files.exists(database))) {
+                throw new IOException("the gateway of the other cluster has made no index");
+            }
         }
     }
 
