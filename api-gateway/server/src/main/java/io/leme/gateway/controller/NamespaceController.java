@@ -41,7 +41,7 @@ public final class NamespaceController implements AutoCloseable {
     private static final ExponentialBackoff BACKOFF =
             ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
-    /// A namespace that was created longer ago seldom lacks anything.
+    /// Older namespaces go to the slow queue, because they usually have both objects already.
     private static final Duration NEW_FOR = Duration.ofMinutes(5);
 
     private static final Duration MAX_PAUSE = Duration.ofMillis(100);
@@ -105,8 +105,8 @@ public final class NamespaceController implements AutoCloseable {
         }
     }
 
-    /// Works for a quarter of the time, because requests and indexes need the processors after a
-    /// start.
+    /// Sleeps three times as long as the check took, because requests and indexes need the
+    /// processors after a start.
     private static boolean reconcileAndPause(
             NamespaceReconciler reconciler, String name, Timers timers)
             throws InterruptedException {

@@ -30,7 +30,7 @@ public record ObjectReference(String text) {
         return of(object, object.meta());
     }
 
-    /// For a caller that has read the object's metadata already.
+    /// Like [#of(ApiObject)], but reuses metadata that the caller has parsed.
     public static List<ObjectReference> of(ApiObject object, ObjectMeta meta) {
         if (object.readError() != null) {
             return List.of(UNREADABLE);

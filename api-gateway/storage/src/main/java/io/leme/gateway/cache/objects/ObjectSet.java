@@ -57,7 +57,7 @@ public final class ObjectSet {
         List<String> terms = new ArrayList<>();
         ObjectMeta meta = object.meta();
         if (indexesNodes) {
-            // One view serves both, so that the metadata of a large pod is not scanned again.
+            // Reads the node and the owners from one view, because scanning a large pod is slow.
             ObjectNode view = object.view(series);
             terms.add(NODE_NAME + object.field(NODE_NAME, type.fields(), view));
             meta = ObjectMeta.of(view);
