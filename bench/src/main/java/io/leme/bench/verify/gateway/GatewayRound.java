@@ -26,6 +26,8 @@ import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.GatewayFaultKind;
 import io.leme.testbed.fault.NamedFault;
 import io.leme.testbed.fault.StoreFaults;
+import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Target;
@@ -105,10 +107,14 @@ public record GatewayRound(
                         LocalCluster.start(
                                 ServerProgram.leme(javaOptions), 1, directory, Network.FAULTY);
                 var gateway = FaultyGateway.start(home, other.clientUrls(), javaOptions, flags)) {
-            gateway.server().awaitReady();
-            Path database = home.resolve("index/0/CURRENT");
-            if (!Polling.until(Duration.ofMinutes(1), () -> Files.exists(database))) {
-                throw new IOException("the gateway of the other cluster has made no index");
+            try (ApiCaller caller = gateway.server().awaitReady().endpoint().connect()) {
+                // A selector gets 429 until the index has all objects of its kind.
+                var list = OutgoingRequest.get("/api/v1/namespaces?labelSelector=a%3Db");
+                if (!Polling.until(
+                        Duration.ofMinutes(1),
+                        () -> caller.attempt(list, ApiCaller.PATIENCE).succeeded())) {
+                    throw new IOException("the gateway of the other cluster has made no index");
+                }
             }
         }
     }

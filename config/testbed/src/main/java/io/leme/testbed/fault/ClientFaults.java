@@ -5,6 +5,7 @@ import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LocalServer;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.testbed.cluster.StoreLinks;
 import java.io.IOException;
 import java.time.Duration;
@@ -84,6 +85,10 @@ public final class ClientFaults {
             return Optional.empty();
         }
         FaultyGateway victim = free.get(random.nextInt(free.size()));
+        // A limit of file sizes kills a JVM that is too young to ignore SIGXFSZ.
+        if (kind == GatewayFaultKind.FULL_INDEX && !ServerPorts.acceptsConnections(victim.url())) {
+            return Optional.empty();
+        }
         LocalServer server = victim.server();
         StoreLinks links = victim.links();
         int member = random.nextInt(links.urls().size());
