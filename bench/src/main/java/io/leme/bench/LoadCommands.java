@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import io.grpc.ClientInterceptor;
 import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.http.WatchStreams;
@@ -53,8 +54,8 @@ record LoadCommands(CommandLine line) implements BenchCommand {
                         .map(ca -> new Target.Tls(ca, line.path("--cert"), line.path("--key"))));
     }
 
-    Connections connect() {
-        return Connections.open(target(), line.number("--connections"));
+    Connections connect(ClientInterceptor... interceptors) {
+        return Connections.open(target(), line.number("--connections"), interceptors);
     }
 
     KeyGenerator keyGenerator() {

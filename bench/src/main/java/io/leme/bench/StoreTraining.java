@@ -1,8 +1,14 @@
 package io.leme.bench;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.MethodDescriptor;
 import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.GrpcLoad;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
 import io.leme.testbed.load.LoadDriver;
@@ -17,6 +23,7 @@ import io.leme.wire.rpc.SnapshotRequest;
 import io.leme.wire.rpc.StatusRequest;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
@@ -33,6 +40,7 @@ record StoreTraining(LoadCommands options) {
                     new Updates(new Pace.OpenLoop(150, 64, Pace.Arrivals.RANDOM), 3_000, 400));
 
     private static final int PUTS = 4_000;
+    private static final int LEASES = 3_000;
     private static final int GETS = 2_000;
     private static final int LISTS = 600;
     private static final int HEAVY_REQUESTS = 100;
@@ -46,8 +54,20 @@ record StoreTraining(LoadCommands options) {
 
     private record Updates(Pace pace, int valueBytes, int count) {}
 
+    /// Gives most unary calls a deadline, because kube-apiserver and etcdctl send one.
+    private static final class Deadlines implements ClientInterceptor {
+        @Override
+        public <Q, A> ClientCall<Q, A> interceptCall(
+                MethodDescriptor<Q, A> method, CallOptions call, Channel next) {
+            boolean limited =
+                    method.getType().serverSendsOneMessage()
+                            && ThreadLocalRandom.current().nextInt(4) > 0;
+            return next.newCall(method, limited ? call.withDeadlineAfter(TIMEOUT) : call);
+        }
+    }
+
     int run() throws InterruptedException {
-        try (Connections connections = options.connect()) {
+        try (Connections connections = options.connect(new Deadlines())) {
             for (int leader : List.of(0, 1)) {
                 makeLeader(leader);
                 load(connections);
@@ -83,6 +103,8 @@ record StoreTraining(LoadCommands options) {
     }
 
     private void load(Connections connections) throws InterruptedException {
+        // First, so that the leases expire during the other requests.
+        run(GrpcLoad.of(connections, Loads::putWithNewLease), options.pace(), LEASES);
         for (Updates updates : UPDATES) {
             update(connections, updates);
         }

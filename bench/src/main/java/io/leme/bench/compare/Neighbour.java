@@ -1,6 +1,5 @@
 package io.leme.bench.compare;
 
-import com.google.protobuf.ByteString;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -14,10 +13,7 @@ import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
 import io.leme.testbed.load.Loads;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.LeaseGrantRequest;
-import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.SnapshotRequest;
@@ -117,7 +113,7 @@ public enum Neighbour {
                     Loads.unparsed(
                             MaintenanceGrpc.getSnapshotMethod(),
                             _ -> SnapshotRequest.getDefaultInstance());
-            case LEASES -> Neighbour::putWithNewLease;
+            case LEASES -> Loads::putWithNewLease;
             case PREFIXES -> {
                 var watch = WatchCreateRequest.newBuilder();
                 IntFunction<WatchCreateRequest> ofPrefix =
@@ -158,18 +154,6 @@ public enum Neighbour {
         Loads.putAll(connections, OWN_KEY);
         connections.compact(connections.revision(TIMEOUT), TIMEOUT);
         return Loads.all(keys);
-    }
-
-    private static void putWithNewLease(Channel channel, long sequence, Load.Done done) {
-        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("/leased/" + sequence));
-        Runnable granted =
-                () -> GrpcLoad.send(channel, KVGrpc.getPutMethod(), put.build(), _ -> {}, done);
-        GrpcLoad.send(
-                channel,
-                LeaseGrpc.getLeaseGrantMethod(),
-                LeaseGrantRequest.newBuilder().setTTL(2).build(),
-                lease -> put.setLease(lease.getID()),
-                Load.Done.of(granted, done::failed));
     }
 
     private static void watchUntilEvent(Channel channel, WatchRequest request, Load.Done done) {

@@ -2,6 +2,7 @@ package io.leme.testbed.load;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
@@ -42,16 +43,16 @@ public final class Connections implements AutoCloseable {
     private final EventLoopGroup loops;
     private final List<ManagedChannel> channels;
 
-    private Connections(Target target, int count) {
+    private Connections(Target target, int count, ClientInterceptor... interceptors) {
         int threads = Math.min(count, Runtime.getRuntime().availableProcessors());
         var names = new DefaultThreadFactory("bench-loop", true);
         this.target = target;
         this.loops = new MultiThreadIoEventLoopGroup(threads, names, NioIoHandler.newFactory());
-        this.channels = IntStream.range(0, count).mapToObj(this::channel).toList();
+        this.channels = IntStream.range(0, count).mapToObj(i -> channel(i, interceptors)).toList();
     }
 
-    public static Connections open(Target target, int count) {
-        return new Connections(target, count);
+    public static Connections open(Target target, int count, ClientInterceptor... interceptors) {
+        return new Connections(target, count, interceptors);
     }
 
     /// The number of endpoints that have a connection.
@@ -64,7 +65,7 @@ public final class Connections implements AutoCloseable {
         return target.endpoints().get(number % target.endpoints().size());
     }
 
-    private ManagedChannel channel(int number) {
+    private ManagedChannel channel(int number, ClientInterceptor... interceptors) {
         URI endpoint = endpoint(number);
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(endpoint.getHost(), endpoint.getPort())
@@ -72,6 +73,7 @@ public final class Connections implements AutoCloseable {
                         .eventLoopGroup(loops)
                         .directExecutor()
                         .disableRetry()
+                        .intercept(interceptors)
                         .maxInboundMessageSize(MAX_RESPONSE_BYTES);
         return tls(number).map(builder::sslContext).orElseGet(builder::usePlaintext).build();
     }

@@ -2,9 +2,12 @@ package io.leme.testbed.load;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
@@ -45,6 +48,19 @@ public final class Loads {
                 connections,
                 KVGrpc.getPutMethod(),
                 i -> putRequest(keys.key(i), stamped(System.nanoTime(), keys.value(i))));
+    }
+
+    /// Puts a new key with a new lease of two seconds.
+    public static void putWithNewLease(Channel channel, long sequence, Load.Done done) {
+        var put = PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("/leased/" + sequence));
+        Runnable granted =
+                () -> GrpcLoad.send(channel, KVGrpc.getPutMethod(), put.build(), _ -> {}, done);
+        GrpcLoad.send(
+                channel,
+                LeaseGrpc.getLeaseGrantMethod(),
+                LeaseGrantRequest.newBuilder().setTTL(2).build(),
+                lease -> put.setLease(lease.getID()),
+                Load.Done.of(granted, done::failed));
     }
 
     /// Replaces the first 8 bytes of `value` by `nanos`. The result has at least these 8 bytes.
