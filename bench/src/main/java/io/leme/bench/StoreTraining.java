@@ -103,7 +103,7 @@ record StoreTraining(LoadCommands options) {
     }
 
     private void load(Connections connections) throws InterruptedException {
-        // First, so that the leases expire during the other requests.
+        // Grants the leases first, because the profile has to include their expiry.
         run(GrpcLoad.of(connections, Loads::putWithNewLease), options.pace(), LEASES);
         for (Updates updates : UPDATES) {
             update(connections, updates);

@@ -41,7 +41,8 @@ public final class NamespaceController implements AutoCloseable {
     private static final ExponentialBackoff BACKOFF =
             ExponentialBackoff.upTo(Duration.ofSeconds(5));
 
-    /// Older namespaces go to the slow queue, because they usually have both objects already.
+    /// Older namespaces are checked slowly, because they usually have their default ServiceAccount
+    /// and `kube-root-ca.crt` already.
     private static final Duration NEW_FOR = Duration.ofMinutes(5);
 
     private static final Duration MAX_PAUSE = Duration.ofMillis(100);
@@ -105,8 +106,8 @@ public final class NamespaceController implements AutoCloseable {
         }
     }
 
-    /// Sleeps three times as long as the check took, because requests and indexes need the
-    /// processors after a start.
+    /// Sleeps three times as long as the check took, up to [#MAX_PAUSE], because requests and
+    /// indexes need the processors after a start.
     private static boolean reconcileAndPause(
             NamespaceReconciler reconciler, String name, Timers timers)
             throws InterruptedException {

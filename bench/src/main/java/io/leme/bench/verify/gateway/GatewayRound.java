@@ -99,7 +99,7 @@ public record GatewayRound(
         return List.of(g1, g2);
     }
 
-    /// Runs a gateway of another cluster until it has an index, which it begins after it is ready.
+    /// Runs a gateway of another cluster until it has indexed its namespaces.
     private void makeForeignIndex(Path home, List<String> flags)
             throws IOException, InterruptedException {
         Path directory = Files.createDirectory(home.resolveSibling("other-cluster"));
@@ -108,7 +108,7 @@ public record GatewayRound(
                                 ServerProgram.leme(javaOptions), 1, directory, Network.FAULTY);
                 var gateway = FaultyGateway.start(home, other.clientUrls(), javaOptions, flags)) {
             try (ApiCaller caller = gateway.server().awaitReady().endpoint().connect()) {
-                // A selector gets 429 until the index has all objects of its kind.
+                // A list with a selector gets 429 until all namespaces are indexed.
                 var list = OutgoingRequest.get("/api/v1/namespaces?labelSelector=a%3Db");
                 if (!Polling.until(
                         Duration.ofMinutes(1),

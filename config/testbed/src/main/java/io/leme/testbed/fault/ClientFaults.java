@@ -85,7 +85,7 @@ public final class ClientFaults {
             return Optional.empty();
         }
         FaultyGateway victim = free.get(random.nextInt(free.size()));
-        // A limit of file sizes kills a JVM that is too young to ignore SIGXFSZ.
+        // Skips a gateway that is starting, because SIGXFSZ kills a JVM that has no handlers yet.
         if (kind == GatewayFaultKind.FULL_INDEX && !ServerPorts.acceptsConnections(victim.url())) {
             return Optional.empty();
         }
