@@ -6,6 +6,7 @@ import io.leme.store.command.TxnOperation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -53,6 +54,12 @@ public final class CompletionExecutors implements Executor {
             case TxnOperation operation -> operation.hasFewKeys();
             default -> true;
         };
+    }
+
+    /// Runs `task` when the current event loop has handled the requests that it is reading, or at
+    /// once on any other thread.
+    void afterReads(Runnable task) {
+        run(Objects.requireNonNullElse(eventLoop.get(), Runnable::run), task);
     }
 
     /// Runs `task` once on each of the `executors`, of which there are few different ones.

@@ -133,7 +133,8 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
         } finally {
             lock.unlock();
         }
-        ProposalGroup.send(this);
+        // Otherwise the first of the commands that have arrived together would leave alone.
+        completions.afterReads(() -> ProposalGroup.send(this));
         return proposal;
     }
 

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that one thread proposes in a row. [GroupCommit] sends them after the last one, because
-/// the first ones would leave in small entries of their own.
+/// the first ones would leave in small entries of their own. An event loop needs no group.
 public final class ProposalGroup {
     private static final ScopedValue<ProposalGroup> CURRENT = ScopedValue.newInstance();
 

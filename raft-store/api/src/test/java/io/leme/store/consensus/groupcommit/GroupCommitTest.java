@@ -17,12 +17,14 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.telemetry.CallStages;
 import io.leme.store.telemetry.StageRecorder;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +36,7 @@ class GroupCommitTest {
     private final ManualTicker ticker = new ManualTicker();
     private final LeaderHistory leaders = new LeaderHistory(ticker, Duration.ofSeconds(1));
     private final ManualTimers timers = new ManualTimers();
+    private final CompletionExecutors completions = new CompletionExecutors(Runnable::run);
 
     /// Has at most one entry in flight, so that a few commands show what many would.
     private GroupCommit proposals = proposals(EnumSet.of(SchedulingRule.JOIN), 3, 10);
@@ -49,12 +52,7 @@ class GroupCommitTest {
                 new GroupCommitLimits(
                         batchCommands, 1 << 20, queuedCommands, 4 << 20, 1 << 20, TIMEOUT),
                 leaders,
-                new GroupCommitEnvironment(
-                        ticker,
-                        () -> timeMillis,
-                        rules,
-                        new CompletionExecutors(Runnable::run),
-                        timers));
+                new GroupCommitEnvironment(ticker, () -> timeMillis, rules, completions, timers));
     }
 
     @Test
@@ -70,6 +68,20 @@ class GroupCommitTest {
         var _ =
                 ProposalGroup.of(
                         () -> List.of(proposals.propose(put("a")), proposals.propose(put("b"))));
+
+        assertThat(log.size()).isEqualTo(1);
+        assertThat(log.entry(0).commands()).containsExactly(put("a"), put("b"));
+    }
+
+    @Test
+    void commandsThatAnEventLoopReadsTogetherLeaveTogether() {
+        useAllRules();
+        List<Runnable> tasks = new ArrayList<>();
+        completions.addEventLoops(List.<Executor>of(tasks::add));
+        tasks.removeFirst().run();
+
+        var _ = List.of(proposals.propose(put("a")), proposals.propose(put("b")));
+        tasks.forEach(Runnable::run);
 
         assertThat(log.size()).isEqualTo(1);
         assertThat(log.entry(0).commands()).containsExactly(put("a"), put("b"));
