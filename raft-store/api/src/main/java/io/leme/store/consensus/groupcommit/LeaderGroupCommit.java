@@ -121,7 +121,6 @@ public final class LeaderGroupCommit {
     private void completed(Batch<Pending> batch, Outcome outcome) {
         synchronized (scheduler) {
             scheduler.completed(batch);
-            scheduler.pauseAfter(batch);
             batch.writes().forEach(scheduler::release);
         }
         appendDue();

@@ -13,13 +13,12 @@ public enum SchedulingRule {
     JOIN,
     /// Writes do not wait while the previous batch is only in the network.
     PIPELINE,
-    /// A large batch does not wait for the previous one, nor a small one for a large one, because
-    /// the fixed cost of a batch is negligible beside a large one.
+    /// A large batch does not wait for the previous one, because its fixed cost is negligible.
     OVERLAP_LARGE,
     /// While small envelopes arrive, the leader keeps the large ones of all members within one
     /// budget, because a small write would otherwise wait for a large one of each member.
     SMALL_FIRST,
-    /// After an entry that exceeds that budget, the next large one waits for half its service time,
-    /// because a small write would otherwise always find a large one ahead of it.
-    PAUSE
+    /// Small writes neither wait for a large batch nor join one, because either would add its whole
+    /// flight to theirs.
+    SMALL_APART
 }

@@ -3,8 +3,8 @@ package io.leme.store.consensus.groupcommit;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.FORWARD_AT_ONCE;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.JOIN;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.OVERLAP_LARGE;
-import static io.leme.store.consensus.groupcommit.SchedulingRule.PAUSE;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.PIPELINE;
+import static io.leme.store.consensus.groupcommit.SchedulingRule.SMALL_APART;
 import static io.leme.store.consensus.groupcommit.SchedulingRule.TURNS;
 
 import io.leme.store.base.DelayedExecutor;
@@ -55,8 +55,8 @@ final class WriteScheduler<W extends Write<?>> {
     /// A slower sync does not raise the budget further, so that a stalled disk can't lift it.
     private static final long MAX_SYNC_NANOS = 50_000_000;
 
-    /// Limits [SchedulingRule#PAUSE] after an outlier, such as a flight during an election.
-    private static final long MAX_PAUSE_NANOS = 50_000_000;
+    /// The batches that [SchedulingRule#SMALL_APART] may add to those in flight.
+    private static final int SMALL_BEHIND_LARGE = 3;
 
     /// From this number of commands, waiting or in flight, callers count as many.
     static final int MANY_COMMANDS = 48;
@@ -88,7 +88,6 @@ final class WriteScheduler<W extends Write<?>> {
     private double flightNanos;
     private volatile double syncNanos;
     private long manyCallersUntilNanos;
-    private long pausedUntilNanos;
 
     /// @param roundTripNanos the time that a batch spends in the network
     record Environment(
@@ -110,7 +109,6 @@ final class WriteScheduler<W extends Write<?>> {
         this.environment = environment;
         this.ticker = environment.ticker();
         this.manyCallersUntilNanos = ticker.nanos();
-        this.pausedUntilNanos = ticker.nanos();
         this.maxBatchCommands = maxBatchCommands;
         this.maxBatchBytes = maxBatchBytes;
         this.alarm = new RetryAlarm(environment.timer(), retry);
@@ -147,7 +145,7 @@ final class WriteScheduler<W extends Write<?>> {
     /// Removes the writes of the next batch, if one is due. Otherwise a batch completes later, or
     /// `retry` runs. The caller passes those that do leave to [#begin].
     List<W> poll() {
-        if (heldBytes > 0 && hasPassed(pausedUntilNanos)) {
+        if (heldBytes > 0) {
             long budget = budgetBytes();
             lanes.forEach(lane -> lane.admitDue(budget));
         }
@@ -163,8 +161,15 @@ final class WriteScheduler<W extends Write<?>> {
             bytes += next.bytes;
         } while (!ready.isEmpty()
                 && batch.size() < maxBatchCommands
-                && bytes + ready.getFirst().bytes <= maxBatchBytes);
+                && bytes + ready.getFirst().bytes <= maxBatchBytes
+                && !(bytes <= SMALL_BYTES && isLargeNext()));
         return batch;
+    }
+
+    private boolean isLargeNext() {
+        return readyBytes >= LARGE_BYTES
+                && ready.getFirst().bytes > SMALL_BYTES
+                && uses(SMALL_APART);
     }
 
     private boolean isDue() {
@@ -179,9 +184,11 @@ final class WriteScheduler<W extends Write<?>> {
         }
 
         int window = window();
-        boolean isLarge = readyBytes >= Math.max(LARGE_BYTES, flightBytes / flightBatches);
-        boolean followsLarge = readyBytes <= SMALL_BYTES && flightBytes >= LARGE_BYTES;
-        if (uses(OVERLAP_LARGE) && (isLarge || followsLarge)) {
+        if (uses(SMALL_APART) && readyBytes <= SMALL_BYTES && flightBytes >= LARGE_BYTES) {
+            return flightBatches < window + SMALL_BEHIND_LARGE;
+        }
+        if (uses(OVERLAP_LARGE)
+                && readyBytes >= Math.max(LARGE_BYTES, flightBytes / flightBatches)) {
             return flightBatches <= window;
         }
         return flightBatches < window && hasPassed(lastLeftNanos + (long) (flightNanos / window));
@@ -243,15 +250,6 @@ final class WriteScheduler<W extends Write<?>> {
         flightBatches--;
         flightBytes -= batch.bytes();
         flightCommands -= batch.commands();
-    }
-
-    /// Applies [SchedulingRule#PAUSE] to the held writes, after a batch has completed.
-    void pauseAfter(Batch<W> batch) {
-        if (uses(PAUSE) && batch.bytes() > budgetBytes()) {
-            long nowNanos = ticker.nanos();
-            long service = nowNanos - batch.leftNanos() - environment.roundTripNanos().getAsLong();
-            pausedUntilNanos = nowNanos + Math.min(service / 2, MAX_PAUSE_NANOS);
-        }
     }
 
     /// Limits the effect of an outlier, such as a flight of seconds during an election.

@@ -6,16 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.consensus.EntryLog.Outcome;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 final class LeaderGroupCommitTest {
     private static final int MAX_ENTRY_BYTES = 10;
@@ -25,14 +20,16 @@ final class LeaderGroupCommitTest {
     private final List<String> entries = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> outcomes = new ArrayList<>();
     private final List<CompletableFuture<Outcome>> answers = new ArrayList<>();
-    private final Map<Duration, Runnable> alarms = new HashMap<>();
     private final ManualTicker ticker = new ManualTicker();
-    private final LeaderGroupCommit leader =
-            new LeaderGroupCommit(
-                    new LeaderGroupCommit.Log(this::log, MAX_ENTRY_BYTES, () -> 0),
-                    EnumSet.allOf(SchedulingRule.class),
-                    ticker,
-                    (delay, task) -> alarms.put(delay, task));
+    private LeaderGroupCommit leader = leader(MAX_ENTRY_BYTES);
+
+    private LeaderGroupCommit leader(int maxEntryBytes) {
+        return new LeaderGroupCommit(
+                new LeaderGroupCommit.Log(this::log, maxEntryBytes, () -> 0),
+                EnumSet.allOf(SchedulingRule.class),
+                ticker,
+                (_, _) -> {});
+    }
 
     @Test
     void envelopesThatMeetAnEntryLeaveTogetherAfterIt() {
@@ -98,24 +95,21 @@ final class LeaderGroupCommitTest {
         assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two", WHOLE_BUDGET);
     }
 
-    @ParameterizedTest
-    @CsvSource({"20, 10", "900, 50"})
-    void onlyLargeEnvelopesWaitAfterAnEntryThatExceedsTheBudget(int flightMillis, int pauseMillis) {
-        String oversized = WHOLE_BUDGET + "x";
-        append("one");
+    @Test
+    void aFewSmallEnvelopesLeaveBehindALargeEntryAtOnce() {
+        append(LARGE, "1", "2", "3", "4");
+
+        assertThat(entries).containsExactly(LARGE, "1", "2", "3");
+    }
+
+    @Test
+    void aSmallEnvelopeIsNotJoinedWithALargeOne() {
+        leader = leader(Integer.MAX_VALUE);
+
+        append("one", "two", "three", LARGE);
         outcomes.getFirst().complete(new Outcome.Committed());
-        append(oversized, LARGE);
-        ticker.advance(Duration.ofMillis(flightMillis));
 
-        outcomes.get(1).complete(new Outcome.Committed());
-        append("two");
-        assertThat(entries).containsExactly("one", oversized, "two");
-
-        Duration pause = Duration.ofMillis(pauseMillis);
-        assertThat(alarms).containsOnlyKeys(pause);
-        ticker.advance(pause);
-        alarms.get(pause).run();
-        assertThat(entries).containsExactly("one", oversized, "two", LARGE);
+        assertThat(entries).containsExactly("one", "twothree", LARGE);
     }
 
     @Test

@@ -60,7 +60,7 @@ final class SchedulingGainsTest {
         Load load =
                 switch (rule) {
                     case TURNS -> Load.BESIDE_FLOOD;
-                    case SMALL_FIRST, PAUSE -> Load.BESIDE_LARGE_FLOOD;
+                    case SMALL_FIRST, SMALL_APART -> Load.BESIDE_LARGE_FLOOD;
                     case FORWARD_AT_ONCE -> Load.FEW_CALLERS;
                     case JOIN -> Load.MANY_CALLERS;
                     case PIPELINE -> Load.DISTANT;
