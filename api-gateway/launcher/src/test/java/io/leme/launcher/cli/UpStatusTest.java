@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("server")
 class UpStatusTest {
+    @Test
+    void aGatewayReportsTheMetricsOfTheMemberInItsProcess(@TempDir Path folder) throws Exception {
+        try (TestMachine machine = new TestMachine(folder.resolve("a")).found()) {
+            Files.writeString(folder.resolve("copy"), machine.kubeconfig());
+
+            assertEventually(() ->
+                    assertThat(machine.leme().run("status --kubeconfig copy").out())
+                            .containsPattern("leader +healthy .* [\\d.]+ms +https:"));
+        }
+    }
+
     @Test
     void anOldBackupIsAProblemAndAMetric(@TempDir Path folder) throws Exception {
         try (TestMachine machine = new TestMachine(folder.resolve("a")).found();

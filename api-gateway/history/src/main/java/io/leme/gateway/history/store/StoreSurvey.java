@@ -83,15 +83,27 @@ public final class StoreSurvey {
                 StoreStatus.briefly(member.membersAsync(false))
                         .exceptionally(_ -> List.of())
                         .join();
-        // A member in this process is asked at its port too, for its metrics. A password that was
-        // meant for TLS is never sent without it.
-        boolean inProcess = endpoint.security() == Endpoint.Security.IN_PROCESS;
+        // A password that was meant for TLS is never sent without it.
         listed.stream()
-                .filter(each -> inProcess || each.id() != status.identity().memberId())
+                .filter(each -> each.id() != status.identity().memberId())
                 .flatMap(each -> each.clientUrls().stream())
                 .filter(each -> each.startsWith("https:") || !metrics.usesTls(endpoint))
                 .forEach(this::begin);
-        return new MemberAnswer(url, status, listed, follow.join(), page.join());
+        boolean inProcess = endpoint.security() == Endpoint.Security.IN_PROCESS;
+        MetricsPage figures = inProcess ? metricsAtPort(status, listed) : page.join();
+        return new MemberAnswer(url, status, listed, follow.join(), figures);
+    }
+
+    /// A member in this process serves its metrics only at its port.
+    private MetricsPage metricsAtPort(MemberStatus own, List<Member> listed) {
+        return listed.stream()
+                .filter(each -> each.id() == own.identity().memberId())
+                .flatMap(each -> each.clientUrls().stream())
+                .filter(url -> url.startsWith("http"))
+                .map(url -> metrics.read(Endpoint.parse(url), PATIENCE).join())
+                .filter(page -> !page.text().isEmpty())
+                .findFirst()
+                .orElse(MetricsPage.NONE);
     }
 
     /// Waits for the answers. The store is that of the first endpoint that lists its members.
