@@ -118,7 +118,7 @@ final class CacheTraining implements AutoCloseable {
 
     /// @return whether a cache was recorded
     boolean run() throws IOException, InterruptedException {
-        say("training the AOT cache of " + name + ", which takes up to a minute");
+        say("training the AOT cache of " + name + ", which takes a minute or two");
         long begun = directory.toFile().lastModified();
         if (!(name.equals("raft-store") ? trainMembers() : trainGateway())) {
             // Nobody would see the warning, and the next attempt may find the machine less busy.
@@ -202,14 +202,18 @@ final class CacheTraining implements AutoCloseable {
                 status --endpoints STORE
                 kv get a --data-dir data
                 status --data-dir data
+                status --kubeconfig kubeconfig
                 get namespaces --data-dir data
                 log namespaces --since 1h --data-dir data
                 """;
         String escaped = commands.replace("STORE", url).replace("\n", "\\n");
         Files.writeString(directory.resolve("options"), "-Dleme.training=\"" + escaped + '"');
-        return awaitLine(0, "Leme is ready")
-                && awaitLine(1, "ready to serve client requests")
-                && runClient("@options" + RECORD, "kv put a b --data-dir data");
+        if (!awaitLine(0, "Leme is ready") || !awaitLine(1, "ready to serve client requests")) {
+            return false;
+        }
+        // Without the data directory beside it, `status` has the gateway ask the members.
+        Files.copy(directory.resolve("data/kubeconfig"), directory.resolve("kubeconfig"));
+        return runClient("@options" + RECORD, "kv put a b --data-dir data");
     }
 
     /// The server ends with its input, and so also if this process is killed.
