@@ -19,6 +19,6 @@ public enum SchedulingRule {
     /// budget, because a small write would otherwise wait for a large one of each member.
     SMALL_FIRST,
     /// Small writes neither wait for a large batch nor join one, because either would add its whole
-    /// flight to theirs.
+    /// flight to theirs. A large batch waits for small ones, because it would delay their answers.
     SMALL_APART
 }

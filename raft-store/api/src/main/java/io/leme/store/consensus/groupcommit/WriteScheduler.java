@@ -187,8 +187,11 @@ final class WriteScheduler<W extends Write<?>> {
         if (uses(SMALL_APART) && readyBytes <= SMALL_BYTES && flightBytes >= LARGE_BYTES) {
             return flightBatches < window + SMALL_BEHIND_LARGE;
         }
+        long meanBytes = flightBytes / flightBatches;
+        boolean waitsForSmall = uses(SMALL_APART) && meanBytes <= SMALL_BYTES;
         if (uses(OVERLAP_LARGE)
-                && readyBytes >= Math.max(LARGE_BYTES, flightBytes / flightBatches)) {
+                && readyBytes >= Math.max(LARGE_BYTES, meanBytes)
+                && !waitsForSmall) {
             return flightBatches <= window;
         }
         return flightBatches < window && hasPassed(lastLeftNanos + (long) (flightNanos / window));
@@ -257,9 +260,11 @@ final class WriteScheduler<W extends Write<?>> {
         return average == 0 ? nanos : average + WEIGHT * (Math.min(nanos, 4 * average) - average);
     }
 
-    /// Called after each sync of the log, on its thread and without the lock.
+    /// Called after each sync of the log, on its thread and without the lock. The estimate falls at
+    /// once and rises slowly, because a flood slows some syncs and a slow disk all of them.
     void synced(long nanos) {
-        syncNanos = average(syncNanos, (double) Math.min(nanos, MAX_SYNC_NANOS));
+        double latest = (double) Math.min(nanos, MAX_SYNC_NANOS);
+        syncNanos = Math.min(latest, average(syncNanos, latest));
     }
 
     /// As [LaneQueue#applied].

@@ -96,6 +96,15 @@ class FairProposalsTest {
     }
 
     @Test
+    void theBudgetShrinksAtTheFirstFastSync() {
+        IntStream.range(0, 100).forEach(_ -> proposals.synced(50_000_000));
+        proposals.synced(1_000_000);
+        flood(LARGE, 10);
+
+        assertThat(commandsUntil(propose(SMALL, quiet))).isLessThanOrEqualTo(2);
+    }
+
+    @Test
     void theBudgetGrowsNoFurtherWhenTheDiskStalls() {
         IntStream.range(0, 100).forEach(_ -> proposals.synced(5_000_000_000L));
         flood(LARGE, 10);

@@ -74,13 +74,11 @@ final class LeaderGroupCommitTest {
 
     @Test
     void aLargeEntryLeavesBehindOneEntryButNotBehindTwo() {
-        append("one");
-        ticker.advance(LeaderGroupCommit.AFTER_SMALL_ENVELOPE);
-        append(LARGE, LARGE);
-        assertThat(entries).containsExactly("one", LARGE);
+        append(LARGE, LARGE, LARGE);
+        assertThat(entries).hasSize(2);
 
         outcomes.getFirst().complete(new Outcome.Committed());
-        assertThat(entries).containsExactly("one", LARGE, LARGE);
+        assertThat(entries).hasSize(3);
     }
 
     @Test
@@ -92,6 +90,9 @@ final class LeaderGroupCommitTest {
         assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two");
 
         outcomes.get(1).complete(new Outcome.Unknown("deposed"));
+        assertThat(entries).as("while the small one is in flight").hasSize(3);
+
+        outcomes.get(2).complete(new Outcome.Committed());
         assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two", WHOLE_BUDGET);
     }
 
@@ -108,6 +109,7 @@ final class LeaderGroupCommitTest {
 
         append("one", "two", "three", LARGE);
         outcomes.getFirst().complete(new Outcome.Committed());
+        outcomes.get(1).complete(new Outcome.Committed());
 
         assertThat(entries).containsExactly("one", "twothree", LARGE);
     }
