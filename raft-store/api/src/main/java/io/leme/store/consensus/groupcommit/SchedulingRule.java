@@ -18,7 +18,8 @@ public enum SchedulingRule {
     /// While small envelopes arrive, the leader keeps the large ones of all members within one
     /// budget, because a small write would otherwise wait for a large one of each member.
     SMALL_FIRST,
-    /// Small writes neither wait for a large batch nor join one, because either would add its whole
-    /// flight to theirs. A large batch waits for small ones, because it would delay their answers.
+    /// A small batch neither waits for a large one nor takes a large write, because either would
+    /// lengthen its flight. A large batch waits for small ones, because it would delay their
+    /// answers.
     SMALL_APART
 }
