@@ -18,8 +18,7 @@ public enum SchedulingRule {
     /// While small envelopes arrive, the leader keeps the large ones of all members within one
     /// budget, because a small write would otherwise wait for a large one of each member.
     SMALL_FIRST,
-    /// A small batch neither waits for a large one nor takes a large write, because either would
-    /// lengthen its flight. A large batch waits for small ones, because it would delay their
-    /// answers.
+    /// Small writes are sent in batches of their own, and before the next large batch, because
+    /// large values take long to replicate and would delay their answers.
     SMALL_APART
 }

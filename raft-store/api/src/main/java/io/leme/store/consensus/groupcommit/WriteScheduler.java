@@ -260,8 +260,8 @@ final class WriteScheduler<W extends Write<?>> {
         return average == 0 ? nanos : average + WEIGHT * (Math.min(nanos, 4 * average) - average);
     }
 
-    /// Called after each sync of the log, on its thread and without the lock. The estimate falls at
-    /// once and rises slowly, because a flood slows some syncs and a slow disk all of them.
+    /// Updates the estimated fsync time, on the log's thread and without the lock. One fast fsync
+    /// resets the estimate, because it shows that the load was slowing the others, not the disk.
     void synced(long nanos) {
         double latest = (double) Math.min(nanos, MAX_SYNC_NANOS);
         syncNanos = Math.min(latest, average(syncNanos, latest));

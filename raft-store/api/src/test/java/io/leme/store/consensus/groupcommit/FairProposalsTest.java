@@ -101,7 +101,7 @@ class FairProposalsTest {
         proposals.synced(1_000_000);
         flood(LARGE, 10);
 
-        assertThat(commandsUntil(propose(SMALL, quiet))).isLessThanOrEqualTo(2);
+        assertThat(commandsUntil(propose(SMALL, quiet))).isEqualTo(2);
     }
 
     @Test

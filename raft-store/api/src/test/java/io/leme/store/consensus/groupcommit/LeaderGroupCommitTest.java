@@ -74,11 +74,11 @@ final class LeaderGroupCommitTest {
 
     @Test
     void aLargeEntryLeavesBehindOneEntryButNotBehindTwo() {
-        append(LARGE, LARGE, LARGE);
-        assertThat(entries).hasSize(2);
+        append(LARGE + 1, LARGE + 2, LARGE + 3);
+        assertThat(entries).containsExactly(LARGE + 1, LARGE + 2);
 
         outcomes.getFirst().complete(new Outcome.Committed());
-        assertThat(entries).hasSize(3);
+        assertThat(entries).containsExactly(LARGE + 1, LARGE + 2, LARGE + 3);
     }
 
     @Test
@@ -90,7 +90,9 @@ final class LeaderGroupCommitTest {
         assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two");
 
         outcomes.get(1).complete(new Outcome.Unknown("deposed"));
-        assertThat(entries).as("while the small one is in flight").hasSize(3);
+        assertThat(entries)
+                .as("while the small one is in flight")
+                .containsExactly("one", WHOLE_BUDGET, "two");
 
         outcomes.get(2).complete(new Outcome.Committed());
         assertThat(entries).containsExactly("one", WHOLE_BUDGET, "two", WHOLE_BUDGET);
