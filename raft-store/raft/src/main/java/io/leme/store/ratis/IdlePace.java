@@ -10,35 +10,58 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
-/// Delays the periodic tasks of an idle member that is alone, because their wake-ups are nearly all
-/// that it costs. The next write runs them at once. Members with peers keep their pace, which is
-/// that of heartbeats and elections.
+/// Delays the periodic tasks and the heartbeats of an idle member, because their wake-ups are
+/// nearly all that it costs. Delayed tasks are due together, and the next write runs them at once.
 ///
 /// Threads: any.
 public final class IdlePace {
     static final Duration IDLE_AFTER = Duration.ofSeconds(3);
-    static final Duration IDLE_PERIOD = Duration.ofSeconds(2);
+    static final Duration PERIOD_ALONE = Duration.ofSeconds(2);
 
     private final Ticker ticker;
+    private final Duration periodWithPeers;
     private final BooleanSupplier isAtRest;
+    private final BooleanSupplier leadsAlone;
     private final Map<Runnable, Delayed> delayed = new HashMap<>();
-    private long activeNanos;
+    private volatile long activeNanos;
 
     private record Delayed(ScheduledExecutorService thread, Future<?> run) {}
 
-    /// @param isAtRest whether the member leads alone, is healthy, and has applied all commits
-    public IdlePace(Ticker ticker, BooleanSupplier isAtRest) {
+    /// @param periodWithPeers must be well below the election timeout
+    /// @param isAtRest whether the member has a leader, is healthy, and has applied all commits
+    public IdlePace(
+            Ticker ticker,
+            Duration periodWithPeers,
+            BooleanSupplier isAtRest,
+            BooleanSupplier leadsAlone) {
         this.ticker = ticker;
+        this.periodWithPeers = periodWithPeers;
         this.isAtRest = isAtRest;
+        this.leadsAlone = leadsAlone;
         activeNanos = ticker.nanos();
     }
 
-    /// The time until the next run of a task that usually pauses for this long.
+    /// The time until the next run of a task that usually pauses for this long. The first pause of
+    /// an idle member may be shorter.
     public Duration pause(Duration usual) {
-        return usual.compareTo(IDLE_PERIOD) < 0 && isIdle() ? IDLE_PERIOD : usual;
+        return isIdle()
+                ? untilNext(leadsAlone.getAsBoolean() ? PERIOD_ALONE : periodWithPeers, usual)
+                : usual;
     }
 
-    public synchronized boolean isIdle() {
+    /// As [#pause], but never that of a member alone, because it may be adding its first peer.
+    public Duration pauseOfHeartbeats(Duration usual) {
+        return isIdle() ? untilNext(periodWithPeers, usual) : usual;
+    }
+
+    /// Ends at a multiple of the period, so that all threads wake at the same time.
+    private Duration untilNext(Duration period, Duration usual) {
+        return usual.compareTo(period) < 0
+                ? period.minusNanos(Math.floorMod(ticker.nanos(), period.toNanos()))
+                : usual;
+    }
+
+    public boolean isIdle() {
         return ticker.nanos() - activeNanos >= IDLE_AFTER.toNanos() && isAtRest.getAsBoolean();
     }
 

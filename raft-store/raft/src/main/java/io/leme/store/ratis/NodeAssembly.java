@@ -48,6 +48,7 @@ import io.leme.store.ratis.peer.PeerTraffic;
 import io.leme.store.ratis.peer.RatisPeerCalls;
 import io.leme.store.ratis.read.AppliedIndex;
 import io.leme.store.ratis.read.RatisReadIndex;
+import io.leme.store.ratis.replication.InlineLogAppender;
 import io.leme.store.ratis.replication.LineageGuard;
 import io.leme.store.ratis.replication.StickySignal;
 import java.io.IOException;
@@ -134,7 +135,7 @@ final class NodeAssembly {
         Duration electionTimeout = Duration.ofMillis(settings.timing().electionMillis());
         clock = new RaftClock(electionTicker, tickLength(), this::afterReading);
         timeout = new ElectionTimeout(ticker, electionTimeout);
-        pace = new IdlePace(ticker, this::isAtRest);
+        pace = new IdlePace(ticker, idlePeriod(), this::isAtRest, this::leadsAlone);
 
         channels = new PeerChannels(settings, threads.calling(), traffic, state::lineage);
 
@@ -278,10 +279,13 @@ final class NodeAssembly {
     }
 
     private boolean isAtRest() {
-        return memberCount() == 1
-                && leadership.isLeader()
+        return leadership.leader().isPresent()
                 && health.isCalm()
                 && server.division().getRaftLog().getLastCommittedIndex() <= applied.index();
+    }
+
+    private boolean leadsAlone() {
+        return memberCount() == 1 && leadership.isLeader();
     }
 
     private int memberCount() {
@@ -291,10 +295,10 @@ final class NodeAssembly {
     }
 
     private FollowerObserver newObserver(PeerTraffic traffic, Duration silence) {
+        int heartbeatMillis = settings.timing().heartbeatMillis();
         return new FollowerObserver(
-                ticker,
+                new InlineLogAppender.Pace(ticker, heartbeatMillis, pace::pauseOfHeartbeats),
                 clock,
-                settings.timing().heartbeatMillis(),
                 confirmation,
                 new RoundTrips(traffic, ticker, silence),
                 channels);
@@ -342,6 +346,14 @@ final class NodeAssembly {
     private Duration tickLength() {
         long millis = settings.timing().electionMillis() / TICKS_PER_ELECTION_TIMEOUT;
         return Duration.ofMillis(Math.clamp(millis, 1, MAX_TICK_MILLIS));
+    }
+
+    /// The period of an idle member with peers. It is at most two ticks, because [RaftClock] counts
+    /// no more of a pause. It is at most two heartbeat intervals, because [LeadershipHandover]
+    /// skips a follower that has been silent for five.
+    private Duration idlePeriod() {
+        long heartbeatMillis = settings.timing().heartbeatMillis();
+        return Duration.ofMillis(2 * Math.min(heartbeatMillis, tickLength().toMillis()));
     }
 
     private void scheduleTick(Runnable tick) {
@@ -463,8 +475,7 @@ final class NodeAssembly {
         @Override
         public List<CommittedEntry> read(long first, long last, int maxBytes) throws IOException {
             // Files from before a checkpoint are deleted in the background, and may hold entries
-            // that
-            // were never committed.
+            // that were never committed.
             return first <= bridge.replacedIndex() ? List.of() : tail.read(first, last, maxBytes);
         }
 

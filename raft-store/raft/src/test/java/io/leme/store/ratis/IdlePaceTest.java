@@ -11,21 +11,45 @@ import org.junit.jupiter.api.Test;
 
 class IdlePaceTest {
     private static final Duration USUAL = Duration.ofMillis(100);
+    private static final Duration WITH_PEERS = Duration.ofMillis(200);
 
     private final ManualTicker ticker = new ManualTicker();
     private boolean atRest = true;
-    private final IdlePace pace = new IdlePace(ticker, () -> atRest);
+    private boolean alone = true;
+    private final IdlePace pace = new IdlePace(ticker, WITH_PEERS, () -> atRest, () -> alone);
 
     @Test
     void tasksRunRarelyUntilTheNextWrite() {
         assertThat(pace.pause(USUAL)).isEqualTo(USUAL);
         ticker.advance(IdlePace.IDLE_AFTER);
-        assertThat(pace.pause(USUAL)).isEqualTo(IdlePace.IDLE_PERIOD);
+        assertThat(pace.pause(USUAL)).isEqualTo(IdlePace.PERIOD_ALONE);
         assertThat(pace.pause(Duration.ofMinutes(1))).hasMinutes(1);
 
         pace.wake();
 
         assertThat(pace.pause(USUAL)).isEqualTo(USUAL);
+    }
+
+    @Test
+    void tasksOfAMemberWithPeersAreDueTogetherAfterAShortPeriod() {
+        alone = false;
+        ticker.advance(IdlePace.IDLE_AFTER);
+        assertThat(pace.pause(USUAL)).isEqualTo(WITH_PEERS);
+
+        ticker.advance(Duration.ofMillis(30));
+
+        assertThat(pace.pause(USUAL)).hasMillis(170);
+        assertThat(pace.pauseOfHeartbeats(Duration.ofMillis(50))).hasMillis(170);
+        assertThat(pace.pause(Duration.ofMillis(500))).hasMillis(500);
+    }
+
+    @Test
+    void heartbeatsToAFirstPeerNeverPauseAsLongAsTheTasksOfAMemberAlone() {
+        assertThat(pace.pauseOfHeartbeats(USUAL)).isEqualTo(USUAL);
+
+        ticker.advance(IdlePace.IDLE_AFTER);
+
+        assertThat(pace.pauseOfHeartbeats(USUAL)).isEqualTo(WITH_PEERS);
     }
 
     @Test
@@ -63,10 +87,11 @@ class IdlePaceTest {
     }
 
     @Test
-    void aMemberWithPeersOrUnappliedEntriesKeepsItsPace() {
+    void aMemberThatIsNotAtRestKeepsItsPace() {
         atRest = false;
         ticker.advance(IdlePace.IDLE_AFTER);
 
         assertThat(pace.pause(USUAL)).isEqualTo(USUAL);
+        assertThat(pace.pauseOfHeartbeats(USUAL)).isEqualTo(USUAL);
     }
 }

@@ -22,7 +22,7 @@ public final class PeriodicTasks implements AutoCloseable {
 
     private final ScheduledExecutorService timers;
     private final Map<Duration, Repetition> byPeriod = new ConcurrentHashMap<>();
-    private volatile IdlePace pace = new IdlePace(Ticker.SYSTEM, () -> false);
+    private volatile IdlePace pace = new IdlePace(Ticker.SYSTEM, STEP, () -> false, () -> false);
     private volatile BooleanSupplier mayIdle = () -> false;
     private volatile boolean closed;
 

@@ -29,8 +29,8 @@ class PeriodicTasksTest {
     @Test
     void onlyASteadyTaskKeepsItsPeriodOnAnIdleMember() {
         var ticker = new ManualTicker();
-        var pace = new IdlePace(ticker, () -> true);
-        ticker.advance(Duration.ofMinutes(1));
+        var pace = new IdlePace(ticker, Duration.ofMillis(200), () -> true, () -> true);
+        ticker.advance(Duration.ofMinutes(1).minusNanos(ticker.nanos()));
         List<Duration> pauses = new ArrayList<>();
         try (var timers =
                 new ScheduledThreadPoolExecutor(1) {

@@ -23,31 +23,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Called on Ratis' network threads, and under its server lock when a term begins: never blocks.
 public final class FollowerObserver {
-    private final Ticker ticker;
+    private final InlineLogAppender.Pace pace;
     private final RaftClock clock;
-    private final long heartbeatMillis;
     private final LeadershipConfirmation confirmation;
     private final RoundTrips roundTrips;
     private final PeerChannels channels;
     private volatile @Nullable LeaderTerm lastTerm;
 
     public FollowerObserver(
-            Ticker ticker,
+            InlineLogAppender.Pace pace,
             RaftClock clock,
-            long heartbeatMillis,
             LeadershipConfirmation confirmation,
             RoundTrips roundTrips,
             PeerChannels channels) {
         this.channels = channels;
         this.roundTrips = roundTrips;
-        this.ticker = ticker;
+        this.pace = pace;
         this.clock = clock;
-        this.heartbeatMillis = heartbeatMillis;
         this.confirmation = confirmation;
     }
 
     Ticker ticker() {
-        return ticker;
+        return pace.ticker();
     }
 
     RoundTrips roundTrips() {
@@ -55,7 +52,7 @@ public final class FollowerObserver {
     }
 
     long heartbeatMillis() {
-        return heartbeatMillis;
+        return pace.heartbeatMillis();
     }
 
     InlineLogAppender newAppender(
@@ -65,7 +62,7 @@ public final class FollowerObserver {
                 division,
                 state,
                 follower,
-                new InlineLogAppender.Pace(ticker, heartbeatMillis),
+                pace,
                 (method, listener) -> channels.open(member, method, listener),
                 channels.newNotifier(member));
     }

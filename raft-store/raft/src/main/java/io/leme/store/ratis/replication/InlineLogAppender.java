@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -83,11 +84,13 @@ public final class InlineLogAppender extends LogAppenderBase {
                         Duration.ofMillis(heartbeatMillis));
         snapshots = new SnapshotNotifier(this, progress, this::deposed);
         backoff = new AppendBackoff(division.properties().minRpcTimeoutMs() / 2);
-        signal = new StickySignal("appender", ticker);
+        signal = new StickySignal("appender", ticker, pace.pause());
     }
 
     /// The clock of an appender, and the interval of its heartbeats.
-    public record Pace(Ticker ticker, long heartbeatMillis) {}
+    ///
+    /// @param pause may lengthen the wait for the next heartbeat
+    public record Pace(Ticker ticker, long heartbeatMillis, UnaryOperator<Duration> pause) {}
 
     @Override
     public long getCallId() {

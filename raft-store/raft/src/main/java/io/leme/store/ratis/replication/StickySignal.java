@@ -24,11 +24,7 @@ public final class StickySignal extends AwaitForSignal {
     private volatile @Nullable Thread waiting;
 
     /// @param name of the waiting object
-    public StickySignal(Object name, Ticker ticker) {
-        this(name, ticker, UnaryOperator.identity());
-    }
-
-    /// @param pace may lengthen a timeout when it is reached
+    /// @param pace gives the timeout that is used in place of the caller's
     public StickySignal(Object name, Ticker ticker, UnaryOperator<Duration> pace) {
         super(name);
         this.ticker = ticker;
@@ -56,13 +52,7 @@ public final class StickySignal extends AwaitForSignal {
         if (time <= 0) {
             return signaled.getAndSet(false);
         }
-        long nanos = unit.toNanos(time);
-        return awaitNanos(nanos)
-                || awaitNanos(pace.apply(Duration.ofNanos(nanos)).toNanos() - nanos);
-    }
-
-    private boolean awaitNanos(long nanos) throws InterruptedException {
-        long until = ticker.nanos() + nanos;
+        long until = ticker.nanos() + pace.apply(Duration.ofNanos(unit.toNanos(time))).toNanos();
         waiting = Thread.currentThread();
         try {
             while (!signaled.getAndSet(false)) {

@@ -3,6 +3,7 @@ package io.leme.store.ratis.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Ticker;
+import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 class StickySignalTest {
     private static final int TIMES = 100_000;
 
-    private final StickySignal signal = new StickySignal("test", Ticker.SYSTEM);
+    private final StickySignal signal = new StickySignal("test", Ticker.SYSTEM, usual -> usual);
 
     @Test
     void aSignalBeforeTheWaitEndsItAtOnceAndNoOther() throws InterruptedException {
@@ -23,6 +24,13 @@ class StickySignalTest {
 
         assertThat(signal.await(1, TimeUnit.DAYS)).isTrue();
         assertThat(signal.await(1, TimeUnit.MILLISECONDS)).isFalse();
+    }
+
+    @Test
+    void thePaceReplacesTheTimeout() throws InterruptedException {
+        var paced = new StickySignal("test", Ticker.SYSTEM, _ -> Duration.ofMillis(1));
+
+        assertThat(paced.await(1, TimeUnit.DAYS)).isFalse();
     }
 
     @Test
