@@ -111,8 +111,8 @@ final class AdmissionRules implements AutoCloseable {
                 validatingPolicies::setStatic,
                 VALIDATING,
                 VALIDATING + BINDING);
-        follow(catalog, MUTATING_HOOKS, mutatingWebhooks.configurations());
-        follow(catalog, VALIDATING_HOOKS, validatingWebhooks.configurations());
+        follow(catalog, MUTATING_HOOKS, mutatingWebhooks);
+        follow(catalog, VALIDATING_HOOKS, validatingWebhooks);
         if (inputs.features().enabled(FeatureGate.MUTATING_ADMISSION_POLICY)) {
             follow(catalog, MUTATING, mutatingPolicies.policies());
             follow(catalog, MUTATING + BINDING, mutatingPolicies.bindings());

@@ -2,11 +2,9 @@ package io.leme.gateway.admission.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionAudit;
-import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.MutationRounds;
 import io.leme.gateway.admission.Reinvocations;
-import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.match.RequestVariables;
 import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.codec.patch.ObjectPatch;
@@ -17,33 +15,14 @@ import java.util.List;
 import java.util.Optional;
 
 /// Lets webhooks change objects: the plugin `MutatingAdmissionWebhook` of kube-apiserver.
-public final class MutatingWebhooks implements AdmissionPlugin {
-    private final WebhookContext context;
-    private final WebhookConfigurations configurations;
-
+public final class MutatingWebhooks extends WebhookPlugin {
     public MutatingWebhooks(WebhookContext context) {
-        this.context = context;
-        this.configurations = new WebhookConfigurations(context);
-    }
-
-    /// Receives the `MutatingWebhookConfiguration` objects.
-    public RuleSink configurations() {
-        return configurations;
-    }
-
-    /// Replaces the configurations that come from files.
-    public void setStatic(List<ObjectNode> manifests) {
-        configurations.setStatic(manifests);
-    }
-
-    @Override
-    public boolean handlesConnect() {
-        return true;
+        super(context);
     }
 
     @Override
     public void mutate(AdmissionRequest request, MutationRounds rounds) {
-        List<AdmissionWebhook> webhooks = configurations.of(request);
+        List<AdmissionWebhook> webhooks = webhooksFor(request);
         if (webhooks.isEmpty()) {
             return;
         }

@@ -1,10 +1,7 @@
 package io.leme.gateway.admission.webhook;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionAudit;
-import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
-import io.leme.gateway.admission.RuleSink;
 import io.leme.gateway.admission.match.RequestVariables;
 import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -18,40 +15,21 @@ import java.util.concurrent.FutureTask;
 /// Lets webhooks refuse requests: the plugin `ValidatingAdmissionWebhook` of kube-apiserver. All
 /// webhooks are called at the same time, and the first of them that refuses, in the order of their
 /// names, decides about the answer.
-public final class ValidatingWebhooks implements AdmissionPlugin {
-    private final WebhookContext context;
-    private final WebhookConfigurations configurations;
-
-    public ValidatingWebhooks(WebhookContext context) {
-        this.context = context;
-        this.configurations = new WebhookConfigurations(context);
-    }
-
-    /// Receives the `ValidatingWebhookConfiguration` objects.
-    public RuleSink configurations() {
-        return configurations;
-    }
-
+public final class ValidatingWebhooks extends WebhookPlugin {
     /// The call of a webhook, and the request as it gets it.
     private record Question(WebhookCall call, RequestVariables variables) {}
 
     /// The warnings of a webhook count also if it refuses the request.
     private record Answer(List<String> warnings, Optional<ApiException> refusal) {}
 
-    /// Replaces the configurations that come from files.
-    public void setStatic(List<ObjectNode> manifests) {
-        configurations.setStatic(manifests);
-    }
-
-    @Override
-    public boolean handlesConnect() {
-        return true;
+    public ValidatingWebhooks(WebhookContext context) {
+        super(context);
     }
 
     @Override
     public void validate(AdmissionRequest request) {
         List<Question> questions = new ArrayList<>();
-        for (AdmissionWebhook webhook : configurations.of(request)) {
+        for (AdmissionWebhook webhook : webhooksFor(request)) {
             webhook.match(request, context)
                     .ifPresent(variables ->
                             questions.add(

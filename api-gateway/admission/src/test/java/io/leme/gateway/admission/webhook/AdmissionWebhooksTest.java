@@ -285,7 +285,7 @@ class AdmissionWebhooksTest extends WebhookFixture {
                                 .replace("/.example", "a.example")
                                 .replace("http:", "https:")
                         + "]}");
-        validating.configurations().put("w", webhooks(webhook("/", everything)));
+        validating.put("w", webhooks(webhook("/", everything)));
 
         assertRefused(
                 400,
@@ -413,11 +413,11 @@ class AdmissionWebhooksTest extends WebhookFixture {
     }
 
     private void mutateWith(String... webhooks) {
-        mutating.configurations().put("c", webhooks(webhooks));
+        mutating.put("c", webhooks(webhooks));
     }
 
     private void validateWith(String... webhooks) {
-        validating.configurations().put("c", webhooks(webhooks));
+        validating.put("c", webhooks(webhooks));
     }
 
     private String webhook(String path, String more) {

@@ -31,8 +31,8 @@ class WebhookReportsTest extends WebhookFixture {
                         ReviewServer.patch(
                                 response, "[{'path':'/data', 'op':'add','value':{'k':'<'}}]"));
         server.serve("/deny", (_, response) -> response.setAll(tree(REFUSAL)));
-        mutating.configurations().put("m", webhooks("first", "patch"));
-        validating.configurations().put("v", webhooks("first", "deny"));
+        mutating.put("m", webhooks("first", "patch"));
+        validating.put("v", webhooks("first", "deny"));
         for (AuditAnnotations audit : List.of(withPatches, plain)) {
             assertThatThrownBy(() ->
                             audit.around(() -> create("configmaps", "{'metadata':{'name':'a'}}")))

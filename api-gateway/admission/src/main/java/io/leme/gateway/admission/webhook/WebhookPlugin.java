@@ -1,6 +1,7 @@
 package io.leme.gateway.admission.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.admission.AdmissionPlugin;
 import io.leme.gateway.admission.AdmissionRequest;
 import io.leme.gateway.admission.RuleSink;
 import io.leme.machinery.meta.ObjectMeta;
@@ -9,17 +10,18 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/// The webhooks of all configurations of one kind, in the order of their names. Those from files
-/// come first.
+/// A plugin that holds the webhooks of all configurations of one kind, in the order of their names.
+/// Those from files come first.
 ///
 /// Thread-safe: few threads write, all requests read.
-final class WebhookConfigurations implements RuleSink {
-    private final WebhookContext context;
+public abstract sealed class WebhookPlugin implements AdmissionPlugin, RuleSink
+        permits MutatingWebhooks, ValidatingWebhooks {
+    final WebhookContext context;
     private final TreeMap<String, List<AdmissionWebhook>> byConfiguration = new TreeMap<>();
     private volatile List<AdmissionWebhook> ofFiles = List.of();
     private volatile List<AdmissionWebhook> all = List.of();
 
-    WebhookConfigurations(WebhookContext context) {
+    WebhookPlugin(WebhookContext context) {
         this.context = context;
     }
 
@@ -35,13 +37,20 @@ final class WebhookConfigurations implements RuleSink {
         publish();
     }
 
+    /// Replaces the configurations that come from files.
+    ///
     /// @param manifests in the order of their names
-    synchronized void setStatic(List<ObjectNode> manifests) {
+    public synchronized void setStatic(List<ObjectNode> manifests) {
         ofFiles =
                 manifests.stream()
                         .flatMap(each -> webhooks(ObjectMeta.of(each).name(), each))
                         .toList();
         publish();
+    }
+
+    @Override
+    public boolean handlesConnect() {
+        return true;
     }
 
     private Stream<AdmissionWebhook> webhooks(String name, ObjectNode configuration) {
@@ -63,7 +72,7 @@ final class WebhookConfigurations implements RuleSink {
     /// The webhooks that may be about a request. Only those from files are asked about the rules of
     /// admission, so that nobody can lock everyone out. None is asked about the gateway's own
     /// objects, without which it would not start.
-    List<AdmissionWebhook> of(AdmissionRequest request) {
+    List<AdmissionWebhook> webhooksFor(AdmissionRequest request) {
         List<AdmissionWebhook> webhooks = all;
         if (webhooks.isEmpty() || request.requester().equals(User.GATEWAY)) {
             return List.of();
