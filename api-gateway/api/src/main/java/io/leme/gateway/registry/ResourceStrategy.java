@@ -2,13 +2,11 @@ package io.leme.gateway.registry;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.meta.status.FieldError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /// The behaviour that is specific to a kind; everything else is the same for all kinds. This is
 /// what `rest.RESTCreateStrategy` and its siblings are in kube-apiserver.
@@ -57,26 +55,9 @@ public interface ResourceStrategy {
         return List.of();
     }
 
-    /// Refuses a new object that asks for what can never be reserved. Runs before validation,
-    /// because kube-apiserver reserves first.
-    default void requireReservable(ObjectNode object, boolean dryRun) {}
-
-    /// Reserves what only one object can have, such as an address, and sets it on the object. Runs
-    /// last before a write, and again for each attempt; the object keeps what it already has.
-    ///
-    /// @param current present state, null for a new object
-    /// @param dryRun whether to check only, and reserve nothing
-    /// @return the guards of the write, which fail once a reservation is lost
-    default List<WriteGuard> reserve(
-            ObjectNode object, @Nullable ObjectNode current, boolean dryRun) {
-        return List.of();
+    default ValueAllocator allocator() {
+        return ValueAllocator.NONE;
     }
-
-    /// Releases what an object had reserved.
-    ///
-    /// @param remaining current state, whose reservations stay; null when the object was deleted or
-    ///   never stored
-    default void release(ObjectNode before, @Nullable ObjectNode remaining) {}
 
     /// The problems of a name; empty when it is valid.
     default List<String> nameProblems(String name) {

@@ -13,10 +13,10 @@ import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceStrategy;
 import io.leme.gateway.registry.ScaleView;
 import io.leme.gateway.registry.SubresourceView;
+import io.leme.gateway.registry.ValueAllocator;
 import io.leme.machinery.codec.defaults.Defaulting;
 import io.leme.machinery.codec.schema.ObjectSchema;
 import io.leme.machinery.meta.JsonFields;
-import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.selector.LabelSelector;
 import io.leme.machinery.meta.status.FieldError;
@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// The strategy of a kind of the table of kinds. It combines the row of the kind, the tables of
 /// defaults and validation rules, and the rules of the kind itself.
@@ -207,19 +206,8 @@ final class TableDrivenStrategy implements ResourceStrategy {
     }
 
     @Override
-    public void requireReservable(ObjectNode object, boolean dryRun) {
-        rules.requireReservable(object, dryRun);
-    }
-
-    @Override
-    public List<WriteGuard> reserve(
-            ObjectNode object, @Nullable ObjectNode current, boolean dryRun) {
-        return rules.reserve(object, current, dryRun);
-    }
-
-    @Override
-    public void release(ObjectNode before, @Nullable ObjectNode remaining) {
-        rules.release(before, remaining);
+    public ValueAllocator allocator() {
+        return rules.allocator();
     }
 
     @Override

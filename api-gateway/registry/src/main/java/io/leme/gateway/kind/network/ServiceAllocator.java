@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.network.allocation.Allocators;
 import io.leme.gateway.kind.network.allocation.IpFamily;
 import io.leme.gateway.kind.network.allocation.ServiceValues;
+import io.leme.gateway.registry.ValueAllocator;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.TextList;
@@ -29,7 +30,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param random chooses candidates
 public record ServiceAllocator(
-        ServiceNetwork network, Allocators allocators, RandomGenerator random) {
+        ServiceNetwork network, Allocators allocators, RandomGenerator random)
+        implements ValueAllocator {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceAllocator.class);
     private static final String NODE_PORT = ServiceTypes.NODE_PORT;
     private static final String HEALTH_PORT = ServiceTypes.HEALTH_PORT;
@@ -38,7 +40,9 @@ public record ServiceAllocator(
     ///
     /// @param current previous state; null for a new service
     /// @return the guards of its write
-    List<WriteGuard> reserve(ObjectNode service, @Nullable ObjectNode current, boolean dryRun) {
+    @Override
+    public List<WriteGuard> reserve(
+            ObjectNode service, @Nullable ObjectNode current, boolean dryRun) {
         if (!(service.path("spec") instanceof ObjectNode spec)
                 || ServiceTypes.isExternalName(spec)) {
             return List.of();
@@ -66,7 +70,8 @@ public record ServiceAllocator(
 
     /// Refuses addresses and node ports outside of the ranges, and one node port for two port
     /// numbers, which kube-apiserver does before it validates a new service.
-    void requireReservable(ObjectNode service, boolean dryRun) {
+    @Override
+    public void requireReservable(ObjectNode service, boolean dryRun) {
         JsonNode spec = service.path("spec");
         if (ServiceTypes.isExternalName(spec)) {
             return;
@@ -162,7 +167,8 @@ public record ServiceAllocator(
     }
 
     /// @param before a stored state, or without a resourceVersion one that was reserved in vain
-    void release(ObjectNode before, @Nullable ObjectNode remaining) {
+    @Override
+    public void release(ObjectNode before, @Nullable ObjectNode remaining) {
         long heldUntil = revision(before);
         if (heldUntil > 0 && remaining != null) {
             heldUntil = Math.max(heldUntil, revision(remaining));

@@ -6,16 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.rules.KindRules;
 import io.leme.gateway.kind.validation.RuleTable;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.WriteGuard;
 import io.leme.machinery.meta.format.NameRules;
 import io.leme.machinery.view.ServiceView;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Services: their type, ports and addresses.
 ///
-/// @param allocation allocates cluster IPs and node ports
-public record ServiceRules(ServiceAllocator allocation) implements KindRules {
+/// @param allocator allocates cluster IPs and node ports
+public record ServiceRules(ServiceAllocator allocator) implements KindRules {
 
     @Override
     public void defaults(ObjectNode service) {
@@ -49,7 +47,7 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
     }
 
     private ServiceFamilies families() {
-        return new ServiceFamilies(allocation.network());
+        return new ServiceFamilies(allocator.network());
     }
 
     @Override
@@ -90,21 +88,5 @@ public record ServiceRules(ServiceAllocator allocation) implements KindRules {
         ServiceAllocator.requireDistinctPorts(service.tree().path("spec"));
         ServiceTypes.checkChange(spec, current.path("spec"));
         ServiceClusterIps.checkChange(spec, specOnRead(current));
-    }
-
-    @Override
-    public void requireReservable(ObjectNode service, boolean dryRun) {
-        allocation.requireReservable(service, dryRun);
-    }
-
-    @Override
-    public List<WriteGuard> reserve(
-            ObjectNode service, @Nullable ObjectNode current, boolean dryRun) {
-        return allocation.reserve(service, current, dryRun);
-    }
-
-    @Override
-    public void release(ObjectNode before, @Nullable ObjectNode remaining) {
-        allocation.release(before, remaining);
     }
 }

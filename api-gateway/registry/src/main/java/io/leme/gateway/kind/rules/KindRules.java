@@ -2,9 +2,8 @@ package io.leme.gateway.kind.rules;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.kind.validation.ValidatedField;
-import io.leme.machinery.meta.WriteGuard;
+import io.leme.gateway.registry.ValueAllocator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// The behaviour of a kind that the tables can't describe. `defaults` and the `prepare` methods
 /// change their object in place; all others only read it.
@@ -49,17 +48,9 @@ public interface KindRules {
     /// Validates a write that changes the status.
     default void validateStatus(ValidatedField object, ObjectNode current) {}
 
-    /// See [io.leme.gateway.registry.ResourceStrategy#reserve].
-    default List<WriteGuard> reserve(
-            ObjectNode object, @Nullable ObjectNode current, boolean dryRun) {
-        return List.of();
+    default ValueAllocator allocator() {
+        return ValueAllocator.NONE;
     }
-
-    /// See [io.leme.gateway.registry.ResourceStrategy#release].
-    default void release(ObjectNode before, @Nullable ObjectNode remaining) {}
-
-    /// See [io.leme.gateway.registry.ResourceStrategy#requireReservable].
-    default void requireReservable(ObjectNode object, boolean dryRun) {}
 
     /// See [io.leme.gateway.registry.ResourceStrategy#unsupportedField].
     default String unsupportedField(String label) {

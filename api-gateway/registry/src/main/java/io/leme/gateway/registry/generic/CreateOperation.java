@@ -113,7 +113,7 @@ record CreateOperation(ResourceContext resource) {
         meta.set("resourceVersion", "");
         fillSystemFields(object);
         resource.strategy().prepareForCreate(object);
-        resource.strategy().requireReservable(object, options.dryRun());
+        resource.strategy().allocator().requireReservable(object, options.dryRun());
         resource.requireValid(object, null);
         context.creation().run();
         return new Decision.Write(object, resource.admit(request, object, null));
@@ -140,7 +140,7 @@ record CreateOperation(ResourceContext resource) {
     private ApiObject store(
             RequestContext context, ObjectNode object, String version, WriteOptions options) {
         resource.strategy().prepareForCreate(object);
-        resource.strategy().requireReservable(object, options.dryRun());
+        resource.strategy().allocator().requireReservable(object, options.dryRun());
         resource.requireValid(object, null);
         AdmissionRequest request = admission(context, object, options, false);
         List<WriteGuard> guards = resource.admit(request, object, null);
@@ -157,7 +157,7 @@ record CreateOperation(ResourceContext resource) {
             // After a timeout the object may be stored, now or later, and then needs what was
             // reserved.
             if (!failure.is(StatusReason.TIMEOUT)) {
-                resource.strategy().release(object, null);
+                resource.strategy().allocator().release(object, null);
             }
             resource.dependencies().admission().writeAbandoned(request);
             if (failure.is(StatusReason.ALREADY_EXISTS)) {

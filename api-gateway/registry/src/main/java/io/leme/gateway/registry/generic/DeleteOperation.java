@@ -56,7 +56,7 @@ record DeleteOperation(ResourceContext resource) {
                                                 current.map(ApiObject::withTextTree)));
 
         if (outcome.effect() == UpdateOutcome.Effect.DELETED) {
-            resource.strategy().release(outcome.object().view(), null);
+            resource.strategy().allocator().release(outcome.object().view(), null);
             return deletedResult(outcome.object());
         }
         return new DeleteOutcome.LastState(resource.served(outcome.object()));

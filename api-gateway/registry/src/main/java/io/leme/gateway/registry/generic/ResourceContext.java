@@ -137,7 +137,7 @@ record ResourceContext(
         dependencies.admission().validate(request);
         List<WriteGuard> guards = new ArrayList<>(dependencies.admission().reserve(request));
         try {
-            guards.addAll(strategy.reserve(object, current, request.dryRun()));
+            guards.addAll(strategy.allocator().reserve(object, current, request.dryRun()));
             return guards;
         } catch (ApiException failure) {
             dependencies.admission().writeAbandoned(request);

@@ -100,7 +100,7 @@ final class UpdateOperation {
 
     /// Updates the object, and releases the reservations that it no longer needs.
     private UpdateOutcome write(UpdateRequest request, ObjectUpdate update) {
-        var reservations = new UpdateReservations(resource.strategy(), update);
+        var reservations = new UpdateReservations(resource.strategy().allocator(), update);
         try {
             UpdateOutcome outcome =
                     resource.store()

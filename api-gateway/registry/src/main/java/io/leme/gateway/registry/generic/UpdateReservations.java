@@ -1,7 +1,7 @@
 package io.leme.gateway.registry.generic;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.ResourceStrategy;
+import io.leme.gateway.registry.ValueAllocator;
 import io.leme.gateway.storage.ObjectUpdate;
 import io.leme.gateway.storage.ObjectUpdate.Decision;
 import io.leme.gateway.storage.UpdateOutcome;
@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// Tracks the reservations of one update. It releases those of a failed attempt before the next one
 /// begins, and finally those that the object no longer needs. Nothing is released twice.
 final class UpdateReservations implements ObjectUpdate {
-    private final ResourceStrategy strategy;
+    private final ValueAllocator allocator;
     private final ObjectUpdate update;
 
     /// The state that the last attempt has proposed, if it may have reserved something.
@@ -25,8 +25,8 @@ final class UpdateReservations implements ObjectUpdate {
     /// The state from which the last attempt began.
     private @Nullable ObjectNode before;
 
-    UpdateReservations(ResourceStrategy strategy, ObjectUpdate update) {
-        this.strategy = strategy;
+    UpdateReservations(ValueAllocator allocator, ObjectUpdate update) {
+        this.allocator = allocator;
         this.update = update;
     }
 
@@ -51,7 +51,7 @@ final class UpdateReservations implements ObjectUpdate {
             releaseProposed();
         }
         if (before != null) {
-            strategy.release(before, gone ? null : LazyTree.of(outcome.object().json()));
+            allocator.release(before, gone ? null : LazyTree.of(outcome.object().json()));
         }
     }
 
@@ -62,13 +62,13 @@ final class UpdateReservations implements ObjectUpdate {
         }
     }
 
-    /// Without its resourceVersion, the strategy can tell the state from one that was stored.
+    /// Without its resourceVersion, the allocator can tell the state from one that was stored.
     private void releaseProposed() {
         if (proposed != null) {
             ObjectNode unstored = proposed.deepCopy();
             proposed = null;
             ObjectMeta.of(unstored).set("resourceVersion", "");
-            strategy.release(unstored, before);
+            allocator.release(unstored, before);
         }
     }
 }
