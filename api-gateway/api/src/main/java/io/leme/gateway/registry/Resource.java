@@ -67,6 +67,12 @@ public interface Resource {
         throw unsupported("list");
     }
 
+    /// With `REPORT`, a placeholder that has a [ApiObject#readError] stands for each value that
+    /// can't be read.
+    default ResourceList list(String namespace, ListOptions options, OnUnreadable onUnreadable) {
+        return list(namespace, options);
+    }
+
     /// The objects in the version in which they are stored, for the gateway's own controllers.
     default ObjectStore stored() {
         throw unsupported("list");
@@ -80,26 +86,16 @@ public interface Resource {
 
     default ResourceList listLazily(
             String namespace, ListOptions options, OnUnreadable onUnreadable) {
-        return switch (onUnreadable) {
-            case FAIL -> list(namespace, options);
-            case SKIP -> listReadable(namespace, options);
-            case REPORT -> listWithPlaceholders(namespace, options);
-        };
+        return list(namespace, options, onUnreadable);
     }
 
     /// Lists without the objects whose values can't be read. It is for the work of the gateway that
     /// has to go on, and that does no harm if it takes such an object for absent.
     default ResourceList listReadable(String namespace, ListOptions options) {
-        return list(namespace, options);
+        return list(namespace, options, OnUnreadable.SKIP);
     }
 
-    /// Lists with a placeholder, which has a [ApiObject#readError], for each value that can't be
-    /// read.
-    default ResourceList listWithPlaceholders(String namespace, ListOptions options) {
-        return list(namespace, options);
-    }
-
-    /// The watch that continues [#listWithPlaceholders].
+    /// The watch that continues a list with placeholders.
     default ObjectWatch watchWithPlaceholders(String namespace, ListOptions options) {
         return watch(namespace, options);
     }

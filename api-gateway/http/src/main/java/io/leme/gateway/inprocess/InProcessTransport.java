@@ -12,6 +12,7 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.ObjectWatch;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.apiclient.ApiKind;
@@ -185,8 +186,8 @@ final class InProcessTransport implements ApiTransport {
         Supplier<ResourceList> read =
                 () -> {
                     authorize(action("list", kind, namespace));
-                    return resource(kind)
-                            .listWithPlaceholders(namespace, ListOptions.of(selector, "", false));
+                    ListOptions options = ListOptions.of(selector, "", false);
+                    return resource(kind).list(namespace, options, OnUnreadable.REPORT);
                 };
         ResourceList list =
                 api.audit().isEnabled()

@@ -175,7 +175,12 @@ public final class StoredResource implements Resource {
 
     @Override
     public ResourceList list(String namespace, ListOptions options) {
-        return reads.list(namespace, options, OnUnreadable.FAIL);
+        return list(namespace, options, OnUnreadable.FAIL);
+    }
+
+    @Override
+    public ResourceList list(String namespace, ListOptions options, OnUnreadable onUnreadable) {
+        return reads.list(namespace, options, onUnreadable);
     }
 
     @Override
@@ -190,18 +195,8 @@ public final class StoredResource implements Resource {
     }
 
     @Override
-    public ResourceList listReadable(String namespace, ListOptions options) {
-        return reads.list(namespace, options, OnUnreadable.SKIP);
-    }
-
-    @Override
     public ObjectWatch watch(String namespace, ListOptions options) {
         return reads.watch(namespace, options, OnUnreadable.FAIL);
-    }
-
-    @Override
-    public ResourceList listWithPlaceholders(String namespace, ListOptions options) {
-        return reads.list(namespace, options, OnUnreadable.REPORT);
     }
 
     @Override
