@@ -17,6 +17,7 @@ import io.leme.gateway.storage.format.StorageFormat;
 import io.leme.gateway.storage.keyed.KeyObjectStore;
 import io.leme.gateway.storage.keyed.KeySpace;
 import io.leme.gateway.storage.keyed.StorageFailure;
+import io.leme.gateway.storage.route.ForwardingKeySpace;
 import io.leme.gateway.storage.route.GatedKeySpace;
 import io.leme.gateway.storage.route.KeyRoutes;
 import io.leme.gateway.storage.route.ReadOnlyKeySpace;
@@ -208,16 +209,15 @@ final class ResourceStores implements ObjectStores {
     }
 
     /// Counts and times the calls for one resource, under the names that kube-apiserver gives them.
-    private static final class MeasuredKeySpace implements KeySpace {
-        private final KeySpace below;
+    private static final class MeasuredKeySpace extends ForwardingKeySpace {
         private final StoreCallMetrics.OfOperation gets;
         private final StoreCallMetrics.OfOperation lists;
         private final StoreCallMetrics.OfOperation creates;
         private final StoreCallMetrics.OfOperation updates;
         private final StoreCallMetrics.OfOperation deletes;
 
-        MeasuredKeySpace(KeySpace below, GroupResource resource, StoreCallMetrics metrics) {
-            this.below = below;
+        MeasuredKeySpace(KeySpace keys, GroupResource resource, StoreCallMetrics metrics) {
+            super(keys);
             this.gets = metrics.of("get", resource);
             this.lists = metrics.of("list", resource);
             this.creates = metrics.of("create", resource);
@@ -227,48 +227,33 @@ final class ResourceStores implements ObjectStores {
 
         @Override
         public Found read(String key) {
-            return gets.measure(() -> below.read(key));
+            return gets.measure(() -> keys.read(key));
         }
 
         @Override
         public Found range(String from, String to, long limit, long revision) {
-            return lists.measure(() -> below.range(from, to, limit, revision));
+            return lists.measure(() -> keys.range(from, to, limit, revision));
         }
 
         @Override
         public Attempt put(String key, byte[] value, long expected, List<WriteGuard> guards) {
             return (expected == 0 ? creates : updates)
-                    .measure(() -> below.put(key, value, expected, guards));
+                    .measure(() -> keys.put(key, value, expected, guards));
         }
 
         @Override
         public Creation create(String key, byte[] value, Version other, List<WriteGuard> guards) {
-            return creates.measure(() -> below.create(key, value, other, guards));
+            return creates.measure(() -> keys.create(key, value, other, guards));
         }
 
         @Override
         public Attempt delete(String key, long expected, List<WriteGuard> guards) {
-            return deletes.measure(() -> below.delete(key, expected, guards));
+            return deletes.measure(() -> keys.delete(key, expected, guards));
         }
 
         @Override
         public List<Entry> readAll(List<String> wanted, long revision) {
-            return lists.measure(() -> below.readAll(wanted, revision));
-        }
-
-        @Override
-        public boolean continues(String prefix, String lineage, long revision) {
-            return below.continues(prefix, lineage, revision);
-        }
-
-        @Override
-        public boolean supportsProgress() {
-            return below.supportsProgress();
-        }
-
-        @Override
-        public Feed feed(String prefix, long after, Listener listener) {
-            return below.feed(prefix, after, listener);
+            return lists.measure(() -> keys.readAll(wanted, revision));
         }
     }
 }

@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /// Passes all operations on to a key space. A subclass may wrap or refuse the writes.
-abstract class ForwardingKeySpace implements KeySpace {
-    final KeySpace keys;
+public abstract class ForwardingKeySpace implements KeySpace {
+    protected final KeySpace keys;
 
-    ForwardingKeySpace(KeySpace keys) {
+    protected ForwardingKeySpace(KeySpace keys) {
         this.keys = keys;
     }
 
