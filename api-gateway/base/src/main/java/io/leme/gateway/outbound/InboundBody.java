@@ -1,10 +1,9 @@
 package io.leme.gateway.outbound;
 
 import io.leme.machinery.clock.WaitLimit;
-import java.io.ByteArrayInputStream;
+import io.leme.machinery.stream.ChunkInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -13,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Hands the body of a response from the thread of its channel to a reader that blocks.
-final class InboundBody extends InputStream {
+final class InboundBody extends ChunkInputStream {
     /// Above this, the channel is not read, which stops the server.
     private static final int MAX_BUFFERED_BYTES = 256 << 10;
 
@@ -26,7 +25,6 @@ final class InboundBody extends InputStream {
     private volatile @Nullable IOException failure;
     private volatile boolean ended;
     private volatile long readTimeoutNanos = Long.MAX_VALUE;
-    private ByteArrayInputStream current = new ByteArrayInputStream(new byte[0]);
 
     /// @param onRoom runs when a chunk was taken from a full buffer
     /// @param onClose runs when the reader gives up before the end
@@ -89,25 +87,14 @@ final class InboundBody extends InputStream {
         return chunk;
     }
 
-    private InputStream current() throws IOException {
+    @Override
+    protected byte @Nullable [] nextChunk() throws IOException {
         try {
-            if (current.available() == 0) {
-                current = new ByteArrayInputStream(next(readTimeoutNanos));
-            }
-            return current;
+            byte[] chunk = next(readTimeoutNanos);
+            return chunk.length == 0 ? null : chunk;
         } catch (InterruptedException _) {
             throw OutboundErrors.canceled();
         }
-    }
-
-    @Override
-    public int read() throws IOException {
-        return current().read();
-    }
-
-    @Override
-    public int read(byte[] target, int offset, int length) throws IOException {
-        return length == 0 ? 0 : current().read(target, offset, length);
     }
 
     @Override

@@ -2,9 +2,8 @@ package io.leme.gateway.http.connect;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.leme.gateway.http.wire.ChunkInputStream;
 import io.leme.machinery.memory.TimeSlice;
-import java.io.FilterInputStream;
+import io.leme.machinery.stream.ChunkInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -73,7 +72,12 @@ final class HtmlLinks {
     /// @param rewrite gets a link, or the start of a long one
     static InputStream rewritten(InputStream page, boolean gzip, UnaryOperator<String> rewrite) {
         var links = new HtmlLinks(rewrite);
-        return new FilterInputStream(new ChunkInputStream(() -> links.nextChunk(page, gzip))) {
+        return new ChunkInputStream() {
+            @Override
+            protected byte @Nullable [] nextChunk() throws IOException {
+                return links.nextChunk(page, gzip);
+            }
+
             @Override
             public void close() throws IOException {
                 page.close();

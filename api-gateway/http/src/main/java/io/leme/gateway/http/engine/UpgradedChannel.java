@@ -2,7 +2,7 @@ package io.leme.gateway.http.engine;
 
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.wire.BytePipe;
-import io.leme.gateway.http.wire.ChunkOutputStream;
+import io.leme.machinery.stream.ChunkOutputStream;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

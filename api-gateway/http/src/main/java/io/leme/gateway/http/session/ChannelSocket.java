@@ -2,8 +2,8 @@ package io.leme.gateway.http.session;
 
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.wire.BytePipe;
-import io.leme.gateway.http.wire.ChunkOutputStream;
 import io.leme.gateway.http.wire.WebSocketConnection;
+import io.leme.machinery.stream.ChunkOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

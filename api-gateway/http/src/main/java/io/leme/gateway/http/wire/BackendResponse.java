@@ -3,6 +3,7 @@ package io.leme.gateway.http.wire;
 import io.leme.gateway.http.DuplexStream;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Reply;
+import io.leme.machinery.stream.ChunkInputStream;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.DecoderResultProvider;
 import io.netty.handler.codec.http.HttpContent;
@@ -13,7 +14,6 @@ import io.netty.handler.codec.http.LastHttpContent;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
@@ -111,7 +111,20 @@ public final class BackendResponse {
 
     /// Any thread may close the body, and with it the connection.
     public InputStream body() {
-        return new FilterInputStream(new ChunkInputStream(this::nextChunk)) {
+        return new ChunkInputStream() {
+            @Override
+            protected byte @Nullable [] nextChunk() throws IOException {
+                if (ended) {
+                    return null;
+                }
+                if (!(valid(parts.next()) instanceof HttpContent part)) {
+                    throw new EOFException(
+                            "the connection was closed before the end of the response");
+                }
+                ended = part instanceof LastHttpContent;
+                return ByteBufUtil.getBytes(part.content());
+            }
+
             @Override
             public void close() {
                 connection.close();
@@ -124,16 +137,5 @@ public final class BackendResponse {
         try (InputStream body = body()) {
             return new String(body.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
         }
-    }
-
-    private byte @Nullable [] nextChunk() throws IOException {
-        if (ended) {
-            return null;
-        }
-        if (!(valid(parts.next()) instanceof HttpContent part)) {
-            throw new EOFException("the connection was closed before the end of the response");
-        }
-        ended = part instanceof LastHttpContent;
-        return ByteBufUtil.getBytes(part.content());
     }
 }

@@ -1,6 +1,7 @@
 package io.leme.gateway.http.wire;
 
 import io.leme.gateway.http.DuplexStream;
+import io.leme.machinery.stream.ChunkOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,8 @@
 package io.leme.gateway.http.wire;
 
 import io.leme.gateway.http.DuplexStream;
+import io.leme.machinery.stream.ChunkInputStream;
+import io.leme.machinery.stream.ChunkOutputStream;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.websocketx.BinaryWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -25,7 +27,7 @@ public final class WebSocketConnection implements DuplexStream {
     private final DuplexStream below;
     private final WebSocketReader reader;
     private final FrameWriter writer;
-    private final InputStream in = new ChunkInputStream(this::nextChunk);
+    private final InputStream in = new ReceivedBytes();
     private final OutputStream out = new ChunkOutputStream(this::send);
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -43,15 +45,6 @@ public final class WebSocketConnection implements DuplexStream {
     /// message before is skipped.
     public @Nullable InputStream receive() throws IOException {
         return reader.nextMessage() ? reader : null;
-    }
-
-    private byte @Nullable [] nextChunk() throws IOException {
-        byte[] chunk = new byte[CHUNK_BYTES];
-        int count = reader.read(chunk);
-        if (count >= 0) {
-            return Arrays.copyOf(chunk, count);
-        }
-        return reader.nextMessage() ? new byte[0] : null;
     }
 
     /// Sends a binary message.
@@ -86,6 +79,18 @@ public final class WebSocketConnection implements DuplexStream {
             writer.write(new CloseWebSocketFrame(WebSocketCloseStatus.NORMAL_CLOSURE, ""));
         } catch (IOException _) {
             // The client has disconnected first.
+        }
+    }
+
+    private final class ReceivedBytes extends ChunkInputStream {
+        @Override
+        protected byte @Nullable [] nextChunk() throws IOException {
+            byte[] chunk = new byte[CHUNK_BYTES];
+            int count = reader.read(chunk);
+            if (count >= 0) {
+                return Arrays.copyOf(chunk, count);
+            }
+            return reader.nextMessage() ? new byte[0] : null;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.gateway.http.wire;
 
+import io.leme.machinery.stream.ChunkOutputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;

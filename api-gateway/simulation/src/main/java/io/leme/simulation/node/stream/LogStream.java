@@ -1,14 +1,13 @@
 package io.leme.simulation.node.stream;
 
 import io.leme.machinery.meta.option.PodLogOptions;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
+import io.leme.machinery.stream.ChunkInputStream;
 import java.io.InterruptedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Locale;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// added to the annotation, and ends with the run.
 ///
 /// Threads: one reads; any may close.
-final class LogStream extends InputStream {
+final class LogStream extends ChunkInputStream {
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSSSSS'Z '", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
@@ -37,7 +36,6 @@ final class LogStream extends InputStream {
     private ContainerRun run;
     private Instant now;
     private long remainingBytes;
-    private ByteArrayInputStream pending = new ByteArrayInputStream(new byte[0]);
 
     /// The first line that is not rendered yet, its number, and the lines after it.
     private @Nullable LogLine next;
@@ -72,21 +70,16 @@ final class LogStream extends InputStream {
     }
 
     @Override
-    public int read() throws IOException {
-        byte[] one = new byte[1];
-        return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-    }
-
-    @Override
-    public int read(byte[] target, int offset, int length) throws IOException {
-        while (pending.available() == 0 && !renderDueLines()) {
+    protected byte @Nullable [] nextChunk() throws InterruptedIOException {
+        byte[] lines = renderDueLines();
+        if (lines.length == 0) {
             boolean more = options.follow() && run.finished().isEmpty() && remainingBytes > 0;
             if (!more || awaitClosed()) {
-                return -1;
+                return null;
             }
             refresh();
         }
-        return pending.read(target, offset, length);
+        return lines;
     }
 
     private boolean awaitClosed() throws InterruptedIOException {
@@ -109,8 +102,8 @@ final class LogStream extends InputStream {
         }
     }
 
-    /// @return whether there are new bytes to read
-    private boolean renderDueLines() {
+    /// Empty if there are no new bytes to read.
+    private byte[] renderDueLines() {
         var text = new StringBuilder();
         while (next != null && isDue(next) && text.length() < PIECE_CHARS) {
             if (!next.time().isBefore(since)) {
@@ -123,8 +116,7 @@ final class LogStream extends InputStream {
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
         int length = (int) Math.min(bytes.length, remainingBytes);
         remainingBytes -= length;
-        pending = new ByteArrayInputStream(bytes, 0, length);
-        return length > 0;
+        return Arrays.copyOf(bytes, length);
     }
 
     /// Whether the container has written the line by now.

@@ -1,5 +1,6 @@
 package io.leme.simulation.node.stream.shell;
 
+import io.leme.machinery.stream.ChunkOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -79,17 +80,9 @@ final class LineDiscipline extends InputStream {
 
     /// Writes a carriage return before each line feed.
     OutputStream output() {
-        return new OutputStream() {
-            @Override
-            public void write(int value) throws IOException {
-                write(new byte[] {(byte) value}, 0, 1);
-            }
-
-            @Override
-            public void write(byte[] bytes, int offset, int length) throws IOException {
-                String text = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
-                screen.write(text.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1));
-            }
-        };
+        return new ChunkOutputStream(chunk -> {
+            String text = new String(chunk, StandardCharsets.ISO_8859_1);
+            screen.write(text.replace("\n", "\r\n").getBytes(StandardCharsets.ISO_8859_1));
+        });
     }
 }

@@ -1,24 +1,16 @@
-package io.leme.gateway.http.wire;
+package io.leme.machinery.stream;
 
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.Nullable;
 
-/// Reads the chunks of a source as one stream.
-public final class ChunkInputStream extends InputStream {
-    private final Source source;
+/// Reads a sequence of chunks as one stream.
+public abstract class ChunkInputStream extends InputStream {
     private byte @Nullable [] chunk = {};
     private int position;
 
-    /// Waits for the next chunk; null at the end.
-    @FunctionalInterface
-    public interface Source {
-        byte @Nullable [] next() throws IOException;
-    }
-
-    public ChunkInputStream(Source source) {
-        this.source = source;
-    }
+    /// Waits for the next chunk, which may be empty; null at the end.
+    protected abstract byte @Nullable [] nextChunk() throws IOException;
 
     @Override
     public int read() throws IOException {
@@ -32,7 +24,7 @@ public final class ChunkInputStream extends InputStream {
             return 0;
         }
         while (chunk != null && position == chunk.length) {
-            chunk = source.next();
+            chunk = nextChunk();
             position = 0;
         }
         if (chunk == null) {

@@ -1,4 +1,4 @@
-package io.leme.gateway.http.wire;
+package io.leme.machinery.stream;
 
 import java.io.IOException;
 import java.io.OutputStream;
