@@ -13,6 +13,7 @@ import io.leme.bench.scale.ScaleRun;
 import io.leme.bench.workloads.DeploymentRun;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.testbed.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.util.List;
@@ -97,11 +98,8 @@ public final class BenchMain {
         Runnable stop =
                 () -> {
                     command.interrupt();
-                    try {
-                        var _ = ended.await(MAX_SECONDS_TO_STOP, TimeUnit.SECONDS);
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
+                    Waiting.unlessInterrupted(
+                            () -> ended.await(MAX_SECONDS_TO_STOP, TimeUnit.SECONDS));
                 };
         Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().name("stop").unstarted(stop));
     }

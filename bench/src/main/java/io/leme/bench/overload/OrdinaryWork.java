@@ -1,5 +1,6 @@
 package io.leme.bench.overload;
 
+import io.leme.common.lifecycle.Waiting;
 import io.leme.testbed.body.BenchNamespace;
 import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiWatch;
@@ -42,7 +43,7 @@ final class OrdinaryWork implements AutoCloseable {
         this.watcher = user.caller().endpoint().connect();
         new ApiWatch(watcher, 0, OutgoingRequest.get(user.path("configmaps")), events)
                 .startAfter(version);
-        thread.execute(this::work);
+        thread.execute(() -> Waiting.unlessInterrupted(this::work));
     }
 
     /// The latency of the slowest of create, event and get.
@@ -64,20 +65,16 @@ final class OrdinaryWork implements AutoCloseable {
                         "the ordinary user had %d errors, first: %s".formatted(errors(), first));
     }
 
-    private void work() {
-        try {
-            long start;
-            do {
-                start = System.nanoTime();
-                try {
-                    cycle(start);
-                } catch (IOException e) {
-                    errors.add(String.valueOf(e.getMessage()));
-                }
-            } while (!stop.await(start + INTERVAL_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS));
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+    private void work() throws InterruptedException {
+        long start;
+        do {
+            start = System.nanoTime();
+            try {
+                cycle(start);
+            } catch (IOException e) {
+                errors.add(String.valueOf(e.getMessage()));
+            }
+        } while (!stop.await(start + INTERVAL_NANOS - System.nanoTime(), TimeUnit.NANOSECONDS));
     }
 
     private void cycle(long start) throws IOException, InterruptedException {

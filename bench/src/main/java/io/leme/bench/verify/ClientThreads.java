@@ -1,5 +1,6 @@
 package io.leme.bench.verify;
 
+import io.leme.common.lifecycle.Waiting.BlockingStep;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -12,21 +13,17 @@ public final class ClientThreads {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private volatile boolean stopped;
 
-    public interface Step {
-        void run() throws InterruptedException;
-    }
-
     ClientThreads(RoundContext round) {
         this.round = round;
     }
 
     /// Starts a client that repeats a step until it is stopped.
-    public void repeat(Step step) {
+    public void repeat(BlockingStep step) {
         threads.add(Thread.ofVirtual().name("verify-client").start(() -> run(step)));
     }
 
     /// Starts a client that waits before each step, for a random time with this mean.
-    public void repeat(Duration pause, Step step) {
+    public void repeat(Duration pause, BlockingStep step) {
         RandomGenerator random = round.newRandom();
         repeat(() -> {
             LockSupport.parkNanos(random.nextLong(1 + 2 * pause.toNanos()));
@@ -36,7 +33,7 @@ public final class ClientThreads {
         });
     }
 
-    private void run(Step step) {
+    private void run(BlockingStep step) {
         try {
             while (!stopped) {
                 step.run();

@@ -5,6 +5,7 @@ import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.recording.RecordedHistory.Compaction;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.bench.verify.store.RoamingCaller.TimedCall;
+import io.leme.common.lifecycle.Waiting.BlockingStep;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
@@ -65,7 +66,7 @@ public final class KeyTraffic {
         return Math.clamp((long) clients * rate / RATE_OF_ALL_CLIENTS, 2, clients);
     }
 
-    private void start(int count, Supplier<ClientThreads.Step> client) {
+    private void start(int count, Supplier<BlockingStep> client) {
         for (int i = 0; i < count; i++) {
             clients.repeat(client.get());
         }
@@ -83,7 +84,7 @@ public final class KeyTraffic {
         return new WatchClient(caller(), recording, round.newRandom(), clients::isStopped);
     }
 
-    private ClientThreads.Step kvClient() {
+    private BlockingStep kvClient() {
         RoamingCaller caller = caller();
         var requests = new RandomKvRequests(recording, round.newRandom());
         return () -> {

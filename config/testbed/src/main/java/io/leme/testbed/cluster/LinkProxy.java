@@ -1,5 +1,6 @@
 package io.leme.testbed.cluster;
 
+import io.leme.common.lifecycle.Waiting;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -148,27 +149,17 @@ public final class LinkProxy implements AutoCloseable {
         }
     }
 
-    private static void startThread(Task task) {
+    private static void startThread(Waiting.BlockingStep task) {
         Thread.ofPlatform()
                 .name("bench-proxy")
                 .daemon()
-                .start(() -> {
-                    try {
-                        task.run();
-                    } catch (InterruptedException e) {
-                        Thread.currentThread().interrupt();
-                    }
-                });
+                .start(() -> Waiting.unlessInterrupted(task));
     }
 
     /// Stops accepting. An open connection ends when one of its sides does.
     @Override
     public void close() {
         closeQuietly(listener);
-    }
-
-    private interface Task {
-        void run() throws InterruptedException;
     }
 
     /// The bytes of one read; none stand for the end of the connection.

@@ -7,6 +7,7 @@ import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.leme.common.lifecycle.Waiting;
 import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
 import io.leme.common.tls.IdentityKeyManager;
@@ -188,12 +189,7 @@ public final class Connections implements AutoCloseable {
     public void close() {
         channels.forEach(ManagedChannel::shutdownNow);
         for (ManagedChannel channel : channels) {
-            try {
-                channel.awaitTermination(2, TimeUnit.SECONDS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                break;
-            }
+            Waiting.unlessInterrupted(() -> channel.awaitTermination(2, TimeUnit.SECONDS));
         }
         var _ = loops.shutdownGracefully(0, 500, TimeUnit.MILLISECONDS);
     }
