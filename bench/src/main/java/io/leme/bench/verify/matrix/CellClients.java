@@ -15,7 +15,6 @@ import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalMember;
-import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.load.Polling;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.WatchGrpc;
@@ -37,7 +36,7 @@ import java.util.stream.Stream;
 /// The clients of one cell. Writes, watch and lease each have a Java client with default settings
 /// and all endpoints, so that none learns of the fault from another. Requests are sent at a fixed
 /// rate, whether earlier ones have ended or not.
-final class CellClients implements AutoCloseable {
+final class CellClients {
     private static final Duration INTERVAL = Duration.ofMillis(100);
     private static final Duration BASELINE = Duration.ofSeconds(2);
 
@@ -56,7 +55,11 @@ final class CellClients implements AutoCloseable {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     private final Set<String> losses = ConcurrentHashMap.newKeySet();
 
-    private CellClients(MatrixServers servers, LocalMember victim, Closer closer) {
+    /// Starts the clients, and returns when their usual medians are known.
+    ///
+    /// @param closer stops them
+    CellClients(MatrixServers servers, LocalMember victim, Closer closer)
+            throws IOException, InterruptedException {
         this.servers = servers;
         this.victim = victim;
         this.closer = closer;
@@ -65,17 +68,8 @@ final class CellClients implements AutoCloseable {
             times.put(client, new RequestTimes());
         }
         this.writer = connect();
-    }
-
-    /// Returns when the usual medians are known.
-    static CellClients start(MatrixServers servers, LocalMember victim)
-            throws IOException, InterruptedException {
-        return Startup.run(closer -> {
-            var clients = new CellClients(servers, victim, closer);
-            clients.begin();
-            clients.measureUsualMedians();
-            return clients;
-        });
+        begin();
+        measureUsualMedians();
     }
 
     /// The first call of a client goes to its first endpoint.
@@ -202,11 +196,6 @@ final class CellClients implements AutoCloseable {
 
     private RequestTimes timesOf(Client client) {
         return Objects.requireNonNull(times.get(client));
-    }
-
-    @Override
-    public void close() {
-        closer.close();
     }
 
     /// Each key is put once, so a second event is a repetition.

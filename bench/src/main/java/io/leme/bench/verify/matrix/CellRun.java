@@ -1,6 +1,7 @@
 package io.leme.bench.verify.matrix;
 
 import com.google.protobuf.ByteString;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.fault.AppliedFault;
 import io.leme.testbed.fault.FaultCatalogue.MemberFault;
@@ -53,7 +54,8 @@ final class CellRun {
         for (int i = 0; i < PLACEMENT_ATTEMPTS; i++) {
             LocalMember victim = servers.memberOfGateway();
             servers.assign(victim, role);
-            try (var clients = CellClients.start(servers, victim)) {
+            try (var closer = new Closer()) {
+                var clients = new CellClients(servers, victim, closer);
                 if (clients.useVictim() && servers.hasRole(victim, role)) {
                     return Optional.of(
                             new CellRun(servers, victim, clients, trigger).finish(kind, role));

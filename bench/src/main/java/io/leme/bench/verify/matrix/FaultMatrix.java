@@ -1,6 +1,7 @@
 package io.leme.bench.verify.matrix;
 
 import io.leme.client.error.StoreException;
+import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +41,8 @@ public record FaultMatrix(MatrixPlan plan) {
         while (!cells.isEmpty()) {
             System.err.println("Starting three members and a gateway");
             try (var data = DataDirectory.create(plan.tempDirectory());
-                    var servers = MatrixServers.start(plan, diskImages, data.path())) {
+                    var closer = new Closer()) {
+                var servers = new MatrixServers(plan, diskImages, data.path(), closer);
                 Reuse reuse = Reuse.POSSIBLE;
                 for (int done = 0; reuse == Reuse.POSSIBLE && !cells.isEmpty(); done++) {
                     Cell cell = cells.remove();

@@ -10,7 +10,6 @@ import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.LocalClusterSettings;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ServerProgram;
-import io.leme.testbed.cluster.Startup;
 import io.leme.testbed.http.ApiCaller;
 import io.leme.testbed.http.ApiResponse;
 import io.leme.testbed.http.OutgoingRequest;
@@ -30,7 +29,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 /// Three members and a gateway, and the keys that they have acknowledged in all their cells.
-final class MatrixServers implements AutoCloseable {
+final class MatrixServers {
     /// Small, so that a cell can afford the writes for a flush and a purge.
     private static final int SNAPSHOT_COUNT = 200;
 
@@ -40,17 +39,16 @@ final class MatrixServers implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private final MatrixPlan plan;
-    private final Closer closer;
     private final LocalCluster cluster;
     private final FaultyGateway gateway;
     private final ApiCaller administrator;
     private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
     private final AtomicLong names = new AtomicLong();
 
-    private MatrixServers(MatrixPlan plan, boolean diskImages, Path directory, Closer closer)
+    /// @param closer stops the servers
+    MatrixServers(MatrixPlan plan, boolean diskImages, Path directory, Closer closer)
             throws IOException, InterruptedException {
         this.plan = plan;
-        this.closer = closer;
         ServerProgram store =
                 plan.store().isEtcd()
                         ? plan.store().with("--snapshot-catchup-entries=" + SNAPSHOT_COUNT / 2)
@@ -77,20 +75,14 @@ final class MatrixServers implements AutoCloseable {
                                 List.of()));
         administrator =
                 closer.add(gateway.server().awaitReady().endpoint().connect().reconnecting());
-    }
-
-    static MatrixServers start(MatrixPlan plan, boolean diskImages, Path directory)
-            throws IOException, InterruptedException {
-        return Startup.run(
-                closer -> new MatrixServers(plan, diskImages, directory, closer).warmUp());
+        warmUp();
     }
 
     /// Without it, the first cell would be compared with the medians of interpreted code.
-    private MatrixServers warmUp() throws IOException, InterruptedException {
+    private void warmUp() throws IOException, InterruptedException {
         for (int i = 0; i < WARM_UP_REQUESTS; i++) {
             require("the gateway does not serve", this::createAndList);
         }
-        return this;
     }
 
     /// Whether the gateway creates a config map, and then lists it.
@@ -197,10 +189,5 @@ final class MatrixServers implements AutoCloseable {
         if (!Polling.until(plan.bound(), condition)) {
             throw new IOException(otherwise);
         }
-    }
-
-    @Override
-    public void close() {
-        closer.close();
     }
 }
