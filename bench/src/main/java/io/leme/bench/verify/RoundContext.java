@@ -133,13 +133,20 @@ public final class RoundContext implements AutoCloseable {
         return !Polling.until(longest, interval, () -> !supervise() || condition.holds());
     }
 
-    /// Restarts the servers that were allowed to exit, and reports one that was not.
+    /// Restarts the servers that were allowed to exit, as a service manager would, and reports one
+    /// that was not. It skips those that a fault has claimed.
     ///
     /// @return false after any violation
     public boolean supervise() throws IOException {
-        if (!hasViolations()) {
-            LocalServer.supervise(servers.get())
-                    .ifPresent(exit -> addViolation(Guarantee.CRASH, "%s", exit));
+        for (LocalServer server : servers.get()) {
+            if (!hasViolations() && !server.isClaimed() && !server.isAlive()) {
+                if (server.mayExit()) {
+                    server.start();
+                } else {
+                    String log = server.process().logTail();
+                    addViolation(Guarantee.CRASH, "%s has exited:\n%s", server, log);
+                }
+            }
         }
         return !hasViolations();
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -87,29 +86,6 @@ public abstract class LocalServer {
 
     public boolean mayExit() {
         return mayExit;
-    }
-
-    /// Starts the server again if it was allowed to exit and has, as a service manager would.
-    public void restartIfAllowed() throws IOException {
-        if (mayExit && !isAlive()) {
-            start();
-        }
-    }
-
-    /// Calls [#restartIfAllowed] for the servers that no fault has claimed.
-    ///
-    /// @return the end of the log of one that has exited without a reason
-    public static Optional<String> supervise(List<? extends LocalServer> servers)
-            throws IOException {
-        for (LocalServer server : servers) {
-            if (!server.isClaimed() && !server.isAlive()) {
-                if (!server.mayExit) {
-                    return Optional.of(server + " has exited:\n" + server.process().logTail());
-                }
-                server.start();
-            }
-        }
-        return Optional.empty();
     }
 
     @Override

@@ -135,8 +135,8 @@ record MembershipScript(
         while (true) {
             List<LocalMember> members = cluster.members();
             // An earlier fault of its disk may end it at any time, and the quorum may need it.
-            if (members.contains(leaving)) {
-                leaving.restartIfAllowed();
+            if (members.contains(leaving) && leaving.mayExit() && !leaving.isAlive()) {
+                leaving.start();
             }
             if (attempt.succeeds(members.get(attempts.getAndIncrement() % members.size()))) {
                 return;
