@@ -1,5 +1,6 @@
 package io.leme.testbed.report;
 
+import io.leme.testbed.load.Measurement;
 import io.leme.testbed.report.LineChart.Axis;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -9,7 +10,6 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
-import org.HdrHistogram.Histogram;
 
 /// Draws the charts of [HtmlPage]. A server has the same colour in all of them.
 record ResultCharts(Results results) {
@@ -56,25 +56,23 @@ record ResultCharts(Results results) {
 
     /// Milliseconds by percentile, with all rounds merged.
     String latencies(String scenario) {
-        Map<String, Histogram> merged = new LinkedHashMap<>();
-        var all = new Histogram(3);
+        Map<String, Measurement> merged = new LinkedHashMap<>();
         for (String server : results.servers(scenario)) {
-            var nanos = new Histogram(3);
-            results.of(scenario, server)
-                    .forEach(each -> nanos.add(each.measurement().latencyNanos()));
-            merged.put(server, nanos);
-            all.add(nanos);
+            for (Sample round : results.of(scenario, server)) {
+                merged.merge(server, round.measurement(), Measurement::plus);
+            }
         }
-        double low = Math.max(millis(all, 0), 0.001);
+        Measurement all = merged.values().stream().reduce(Measurement::plus).orElseThrow();
+        double low = Math.max(all.latencyMillis(0), 0.001);
         double high =
                 merged.values().stream()
-                        .map(each -> millis(each, 99.99))
+                        .map(each -> each.latencyMillis(99.99))
                         .reduce(2 * low, Math::max);
         double firstTick = Math.pow(10, Math.ceil(Math.log10(low)));
         var ticks = Stream.iterate(firstTick, tick -> tick <= high, tick -> 10 * tick).toList();
         var chart = new LineChart(LineChart.WIDE, NINES, Axis.logarithmic(low, high, ticks));
-        merged.forEach((server, nanos) ->
-                chart.line(colour(server), PERCENTILES, at -> at, at -> millis(nanos, at)));
+        merged.forEach((server, rounds) ->
+                chart.line(colour(server), PERCENTILES, at -> at, rounds::latencyMillis));
         return chart.image("percentile");
     }
 
@@ -105,9 +103,5 @@ record ResultCharts(Results results) {
                 .filter(sample -> scenarios.contains(sample.scenario()))
                 .mapToDouble(sample -> sample.figures().getOrDefault(figure, 0.0))
                 .filter(Double::isFinite);
-    }
-
-    private static double millis(Histogram nanos, double percentile) {
-        return nanos.getValueAtPercentile(percentile) / 1e6;
     }
 }
