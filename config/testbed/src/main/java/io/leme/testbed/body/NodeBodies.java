@@ -2,24 +2,18 @@ package io.leme.testbed.body;
 
 import static io.leme.testbed.body.PodText.join;
 
+import io.leme.machinery.meta.KubernetesTime;
 import io.leme.testbed.http.OutgoingRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 
 /// The bodies of the requests about a node, as its kubelet and the scheduler send them.
 public final class NodeBodies {
     private static final int IMAGES = 25;
     private static final List<String> CONDITIONS =
             List.of("MemoryPressure", "DiskPressure", "PIDPressure", "Ready");
-
-    private static final DateTimeFormatter MICRO_TIME =
-            DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
-                    .withZone(ZoneOffset.UTC);
 
     private NodeBodies() {}
 
@@ -89,7 +83,8 @@ public final class NodeBodies {
                 "resourceVersion":"%2$s"%3$s},"spec":{"holderIdentity":"%1$s",\
                 "leaseDurationSeconds":40,"renewTime":"%4$s"}}\
                 """
-                        .formatted(node, version, owner, MICRO_TIME.format(Instant.now()));
+                        .formatted(
+                                node, version, owner, KubernetesTime.microseconds(Instant.now()));
         return version.isEmpty()
                 ? OutgoingRequest.post(leases, lease)
                 : OutgoingRequest.of(

@@ -1,7 +1,7 @@
 package io.leme.testbed.body;
 
+import io.leme.machinery.meta.KubernetesTime;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -63,7 +63,7 @@ final class PodText {
     private final boolean plain;
     private final int variables;
     private final List<String> images;
-    private final String started = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
+    private final String started = KubernetesTime.seconds(Instant.now());
 
     PodText(int number, int storedBytes) {
         this.random = new RandomText(number);

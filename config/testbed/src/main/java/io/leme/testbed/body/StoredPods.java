@@ -3,10 +3,10 @@ package io.leme.testbed.body;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.KubernetesTime;
 import io.leme.testbed.http.ApiCaller;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -66,6 +66,6 @@ public record StoredPods(String namespace, ReplicaSetPods owner, BodyTemplate va
                 new UUID(identity.nextLong(), identity.nextLong()).toString(),
                 ReplicaSetPods.address(200, identity.nextInt(22_500)),
                 HexFormat.of().formatHex(container),
-                started.truncatedTo(ChronoUnit.SECONDS).toString());
+                KubernetesTime.seconds(started));
     }
 }
