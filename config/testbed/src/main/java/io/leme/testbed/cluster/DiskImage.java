@@ -1,11 +1,11 @@
 package io.leme.testbed.cluster;
 
+import io.leme.common.process.CLibrary;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
@@ -181,12 +181,8 @@ public final class DiskImage implements AutoCloseable {
             }
         }
 
-        @SuppressWarnings("restricted")
         private static MethodHandle function(String name, MemoryLayout... parameters) {
-            Linker linker = Linker.nativeLinker();
-            return linker.downcallHandle(
-                    linker.defaultLookup().findOrThrow(name),
-                    FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters));
+            return CLibrary.link(name, FunctionDescriptor.of(ValueLayout.JAVA_INT, parameters));
         }
     }
 }
