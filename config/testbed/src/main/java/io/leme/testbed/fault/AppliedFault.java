@@ -66,12 +66,8 @@ public record AppliedFault(
     static AppliedFault inBackground(Object target, Step work) {
         var task =
                 new FutureTask<>(() -> {
-                    try {
-                        work.run();
-                        return true;
-                    } catch (InterruptedException abandoned) {
-                        return false;
-                    }
+                    work.run();
+                    return true;
                 });
         Thread thread = Thread.ofPlatform().name("verify-fault").start(task);
         Step remedy =
