@@ -7,6 +7,7 @@ import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.LocalApiServer;
+import io.leme.testbed.cluster.LocalMember;
 import io.leme.testbed.cluster.ProcessGroup;
 import io.leme.testbed.http.HttpProtocol;
 import io.leme.testbed.http.OutgoingRequest;
@@ -23,8 +24,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// Runs `leme bench overload`: the rounds of each scenario beside the ordinary user. A server that
 /// dies or stops answering is replaced, so that the remaining scenarios have results too.
@@ -34,8 +33,7 @@ public final class OverloadRun implements BenchCommand {
 
     private static final Duration RELEASED_WITHIN = Duration.ofSeconds(30);
     private static final Duration DIES_WITHIN = Duration.ofSeconds(3);
-    private static final Pattern REQUEST_BYTES =
-            Pattern.compile("(?m)^leme_memory_used_bytes\\{part=\"requests\",?} (\\S+)");
+    private static final String REQUEST_BYTES = "leme_memory_used_bytes{part=\"requests\"}";
 
     private final CommandLine line;
     private final ScenarioRounds.Amounts amounts;
@@ -180,12 +178,11 @@ public final class OverloadRun implements BenchCommand {
         /// The bytes that requests hold of the gateway's budget.
         private long requestBytes() throws IOException, InterruptedException {
             var metrics = OutgoingRequest.get("/metrics").accepting("text/plain");
-            Matcher found =
-                    REQUEST_BYTES.matcher(target.ordinary().caller().call(metrics, 200).text());
-            if (!found.find()) {
-                throw new IOException("the server does not report the memory of requests");
-            }
-            return (long) Double.parseDouble(found.group(1));
+            String page = target.ordinary().caller().call(metrics, 200).text();
+            String missing = "the server does not report the memory of requests";
+            return (long)
+                    LocalMember.sumOf(REQUEST_BYTES, page)
+                            .orElseThrow(() -> new IOException(missing));
         }
 
         private void addRow() {
