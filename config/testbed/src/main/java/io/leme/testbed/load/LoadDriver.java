@@ -133,9 +133,7 @@ public final class LoadDriver implements AutoCloseable {
     }
 
     private static void sleepUntil(long nanos) throws InterruptedException {
-        for (long left = nanos - System.nanoTime(); left > 0; left = nanos - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.sleep(left);
-        }
+        TimeUnit.NANOSECONDS.sleep(nanos - System.nanoTime());
     }
 
     /// One of the requests in flight. In a closed loop the next one takes its place when it ends.
