@@ -1,7 +1,8 @@
 package io.leme.bench.verify.store;
 
+import static io.leme.bench.verify.RoundContext.any;
+
 import io.leme.bench.verify.ActiveFaults;
-import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.store.PromoteRun.Stage;
 import io.leme.testbed.fault.ClientFaults;
 import io.leme.testbed.fault.FaultKind;
@@ -56,8 +57,8 @@ final class SwitchFaults {
         places.add(named("follower-", pair.follower().faults().types(kinds)));
         places.add(named("link-", ClientFaults.ofStandby(pair.source().links(), kinds)));
         places.removeIf(List::isEmpty);
-        for (int left = places.isEmpty() ? 0 : any(COUNTS); left > 0; left--) {
-            planned.add(new Planned(any(STAGES), any(any(places))));
+        for (int left = places.isEmpty() ? 0 : any(COUNTS, random); left > 0; left--) {
+            planned.add(new Planned(any(STAGES, random), any(any(places, random), random)));
         }
     }
 
@@ -65,10 +66,6 @@ final class SwitchFaults {
         return types.stream()
                 .map(its -> new NamedFault(prefix + its.name(), its.injector()))
                 .toList();
-    }
-
-    private <T> T any(List<T> all) {
-        return RoundContext.any(all, random);
     }
 
     void beginDue(PromoteRun command) throws IOException, InterruptedException {
