@@ -10,6 +10,9 @@ import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.watch.WatchEvent;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.EtcdctlFlags;
+import io.leme.common.pem.PemFile;
+import io.leme.common.x509.ParsedCertificate;
 import io.leme.gateway.history.store.MetricsReader;
 import io.leme.gateway.history.store.RecentReadings;
 import io.leme.gateway.history.store.StoreLoad;
@@ -61,19 +64,28 @@ public final class StoreConsole {
     /// @throws TerminalFailure if the store refuses the user, or the port is taken
     public static void run(CommandLine line, int port, Terminal terminal)
             throws InterruptedException {
-        var login = new StoreLogin(line, terminal);
         var endpoints = new EndpointOptions(line);
         try (LemeClient client = endpoints.connect(terminal);
                 MetricsReader metrics = endpoints.metrics(terminal)) {
             // Any user may call this, even while a standby imports.
             client.maintenance().members(false);
-            new StoreConsole(client, new SyncHistograms(metrics), login.user(), terminal.clock())
+            String user = user(endpoints.flags(terminal));
+            new StoreConsole(client, new SyncHistograms(metrics), user, terminal.clock())
                     .serve(port, terminal);
         } catch (StoreException failure) {
             throw new TerminalFailure(failure.text());
         } catch (IOException | GeneralSecurityException failure) {
             throw new TerminalFailure(String.valueOf(failure.getMessage()));
         }
+    }
+
+    /// The name by which the store knows the caller; empty without credentials.
+    private static String user(EtcdctlFlags flags) throws IOException, GeneralSecurityException {
+        if (flags.user().isPresent() || flags.certificate().isEmpty()) {
+            return flags.user().orElse("");
+        }
+        var chain = new PemFile(flags.certificate().orElseThrow());
+        return ParsedCertificate.subjectOf(chain.certificates().getFirst()).commonName();
     }
 
     private void serve(int port, Terminal terminal) throws IOException, InterruptedException {

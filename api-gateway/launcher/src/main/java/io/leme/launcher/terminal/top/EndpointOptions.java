@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Opens clients of the store that [EtcdctlFlags] select.
@@ -35,8 +36,6 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     private static final List<String> OF_GATEWAY =
             List.of("--kubeconfig", "--context", "--as", "--as-group");
-    private static final List<String> OF_STORE =
-            List.of("--endpoints", "--cacert", "--cert", "--key", "--user", "--password");
 
     public EndpointOptions(CommandLine line) {
         this(line, Optional.empty());
@@ -56,7 +55,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
     public boolean selectsStore(
             Terminal terminal, List<String> gatewayFlags, List<String> storeFlags) {
         Optional<String> ofGateway = firstGiven(OF_GATEWAY, gatewayFlags);
-        Optional<String> ofStore = firstGiven(OF_STORE, storeFlags);
+        Optional<String> ofStore = firstGiven(EtcdctlFlags.NAMES, storeFlags);
         if (ofStore.isEmpty()) {
             return ofGateway.isEmpty()
                     && !line.isGiven("--data-dir")
@@ -64,7 +63,8 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
                     && namesStore(terminal);
         }
         ofGateway.ifPresent(flag -> line.exclude(flag, ofStore.get()));
-        firstGiven(OF_STORE, List.of()).ifPresent(flag -> line.exclude("--data-dir", flag));
+        firstGiven(EtcdctlFlags.NAMES, List.of())
+                .ifPresent(flag -> line.exclude("--data-dir", flag));
         // Credentials go only to a store that was named.
         if (isGiven() && !namesStore(terminal)) {
             throw new UsageException(ofStore.get() + " needs the URL of a member in --endpoints");
@@ -74,7 +74,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     /// Whether the command line has one of etcdctl's flags.
     public boolean isGiven() {
-        return OF_STORE.stream().anyMatch(line::isGiven);
+        return EtcdctlFlags.NAMES.stream().anyMatch(line::isGiven);
     }
 
     private Optional<String> firstGiven(List<String> common, List<String> own) {
@@ -85,22 +85,19 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     /// Whether the command line or the environment names a store.
     public boolean namesStore(Terminal terminal) {
-        return flags(terminal).value("--endpoints").isPresent();
+        return flags(terminal).namesEndpoints();
     }
 
     /// The data directory of `leme up` whose store the variables name, as `leme env` sets them.
     public Optional<UpDataDirectory> directoryOfVariables(Terminal terminal) {
-        Optional<Path> certificate = file("--cert", terminal);
+        Optional<Path> certificate = flags(terminal).certificate();
+        String urls = String.join(",", flags(terminal).endpoints()) + ",";
         return certificate
                 .map(file -> new UpDataDirectory(file.resolve("../..").normalize()))
                 .filter(data ->
                         !isGiven() && certificate.get().equals(data.keys().resolve("admin.crt")))
                 .flatMap(UpAddresses::of)
-                .filter(saved ->
-                        flags(terminal)
-                                .value("--endpoints")
-                                .filter(urls -> (saved.store() + ",").startsWith(urls + ","))
-                                .isPresent())
+                .filter(saved -> namesStore(terminal) && (saved.store() + ",").startsWith(urls))
                 .map(UpAddresses::data);
     }
 
@@ -114,12 +111,7 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
     }
 
     public List<String> urls(Terminal terminal) {
-        List<String> urls =
-                List.of(
-                        flags(terminal)
-                                .value("--endpoints")
-                                .orElse(EtcdctlFlags.DEFAULT_ENDPOINT)
-                                .split(",", -1));
+        List<String> urls = flags(terminal).endpoints();
         try {
             return urls.stream().map(each -> Endpoint.parse(each).toString()).toList();
         } catch (IllegalArgumentException invalid) {
@@ -128,8 +120,9 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
     }
 
     public MetricsReader metrics(Terminal terminal) {
+        EtcdctlFlags flags = flags(terminal);
         try {
-            return new MetricsReader(file("--cacert", terminal), identity(terminal));
+            return new MetricsReader(flags.authority(), flags.identity(IdentityFiles::new));
         } catch (IllegalArgumentException unusable) {
             throw new TerminalFailure(String.valueOf(unusable.getMessage()));
         }
@@ -148,14 +141,10 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
         if (line.declares("--namespace")) {
             line.optional("--namespace").map(GatewayKeys::inNamespace).ifPresent(builder::observer);
         }
-        flags(terminal)
-                .account(
-                        flags(terminal).value("--password"),
-                        () ->
-                                terminal.keyboard()
-                                        .map(_ -> System.console())
-                                        .flatMap(EtcdctlFlags::askOn))
-                .ifPresent(account -> builder.user(account.user(), account.password()));
+        EtcdctlFlags flags = flags(terminal);
+        Supplier<Optional<String>> ask =
+                () -> terminal.keyboard().map(_ -> System.console()).flatMap(EtcdctlFlags::askOn);
+        flags.user().ifPresent(name -> builder.user(name, flags.password(ask)));
         return urls -> {
             try {
                 synchronized (builder) {
@@ -169,11 +158,9 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
 
     private Optional<TlsMaterial> tls(Terminal terminal) {
         Optional<TlsMaterial> trusted =
-                file("--cacert", terminal).map(file -> trusting(file, terminal));
+                flags(terminal).authority().map(file -> trusting(file, terminal));
         TlsMaterial anonymous = trusted.orElseGet(TlsMaterial::platform);
-        return identity(terminal)
-                .map(own -> anonymous.withIdentity(own.certificate(), own.key()))
-                .or(() -> trusted);
+        return flags(terminal).identity(anonymous::withIdentity).or(() -> trusted);
     }
 
     /// The JDK's verifier reads all of the platform's CAs, which takes 20 ms. Only a store that is
@@ -190,20 +177,11 @@ public record EndpointOptions(CommandLine line, Optional<UpAddresses> up) {
         }
     }
 
-    private Optional<Path> file(String flag, Terminal terminal) {
-        return flags(terminal).value(flag).map(terminal.directory()::resolve);
-    }
-
-    private Optional<IdentityFiles> identity(Terminal terminal) {
-        Path from = terminal.directory();
-        return flags(terminal)
-                .identity(
-                        (chain, key) -> new IdentityFiles(from.resolve(chain), from.resolve(key)));
-    }
-
-    private EtcdctlFlags flags(Terminal terminal) {
+    public EtcdctlFlags flags(Terminal terminal) {
         return up.isPresent()
-                ? new EtcdctlFlags(flag -> Optional.ofNullable(up.get().storeFlags().get(flag)))
-                : EtcdctlFlags.of(line, terminal.environment());
+                ? new EtcdctlFlags(
+                        flag -> Optional.ofNullable(up.get().storeFlags().get(flag)),
+                        terminal.directory())
+                : EtcdctlFlags.of(line, terminal.environment(), terminal.directory());
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 
 /// Runs `restore --prefix`: shows the plan, asks for confirmation and writes the keys.
-record PrefixOptions(CommandLine line, ClientOptions client) {
+record PrefixOptions(CommandLine line) {
 
     /// Returns whether all planned changes were written.
     ///
@@ -31,7 +31,7 @@ record PrefixOptions(CommandLine line, ClientOptions client) {
                         Bytes.utf8(line.text("--prefix")),
                         line.isOn("--delete-newer"),
                         line.isOn("--regrant-leases"));
-        try (var target = new RemoteTargetStore(client.members())) {
+        try (var target = new RemoteTargetStore(SnapshotCommands.members(line, System.getenv()))) {
             Path files = Files.createDirectory(work.resolve("state"));
             source.fill(files);
             BackendFactory backends = RocksBackend::open;
@@ -43,7 +43,8 @@ record PrefixOptions(CommandLine line, ClientOptions client) {
                     System.out.println("nothing to write");
                     return true;
                 }
-                return client.isConfirmed(
+                return SnapshotCommands.isConfirmed(
+                                line,
                                 "Make these changes to " + target.endpoint(),
                                 "nothing was written",
                                 "writes")

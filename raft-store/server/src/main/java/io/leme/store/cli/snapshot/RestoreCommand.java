@@ -1,6 +1,7 @@
 package io.leme.store.cli.snapshot;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.EtcdctlFlags;
 import io.leme.common.time.HumanTime;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.archive.restore.ArchiveReader;
@@ -23,14 +24,12 @@ import java.util.Optional;
 final class RestoreCommand {
     private final CommandLine line;
     private final BackupOptions backup;
-    private final ClientOptions client;
     private final long bump;
     private final boolean markCompacted;
 
     RestoreCommand(CommandLine line) {
         this.line = line;
         backup = new BackupOptions(line);
-        client = new ClientOptions(line, System.getenv());
         bump = line.longNumber("--bump-revision");
         markCompacted = line.isOn("--mark-compacted");
     }
@@ -64,7 +63,8 @@ final class RestoreCommand {
         line.exclude("--at", "--at-revision");
         line.need("--up-data-dir", "--rehearsal");
         // Unlike etcdctl, this has no default endpoint, because it overwrites keys.
-        if (line.isGiven("--prefix") && !client.namesEndpoints()) {
+        if (line.isGiven("--prefix")
+                && !EtcdctlFlags.ofStoreCommand(line, System.getenv()).namesEndpoints()) {
             line.problem("--prefix needs --endpoints or ETCDCTL_ENDPOINTS");
         }
         line.need("--prefix", "--endpoints", "--delete-newer", "--regrant-leases", "--yes");
@@ -95,7 +95,7 @@ final class RestoreCommand {
     private int restore(DataDirectoryBuilder.Source source) throws IOException {
         if (line.isGiven("--prefix")) {
             try (WorkDirectory work = backup.workDirectory()) {
-                return new PrefixOptions(line, client).restore(source, work.path()) ? 0 : 1;
+                return new PrefixOptions(line).restore(source, work.path()) ? 0 : 1;
             }
         }
         // This also checks the flags, and creates a directory for `leme up`.

@@ -1,12 +1,18 @@
 package io.leme.store.cli.snapshot;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.CommandSpec;
+import io.leme.common.cli.EtcdctlFlags;
 import io.leme.common.cli.Printable;
 import io.leme.common.cli.UsageException;
 import io.leme.common.file.DurableFiles;
 import io.leme.store.apply.StateRestore;
+import io.leme.store.config.DiscoverySettings.Login;
 import io.leme.store.config.InvalidSettingsException;
+import io.leme.store.config.PortTlsSettings.KeyFiles;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.follow.PromoteCommand;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
@@ -15,14 +21,19 @@ import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /// Runs the subcommands of `leme snapshot` and `leme import`, and `leme promote`.
 public final class SnapshotCommands {
@@ -60,8 +71,7 @@ public final class SnapshotCommands {
         Path file = Path.of(line.operands().getFirst());
         Path draft = file.resolveSibling(file.getFileName() + ".part");
         try {
-            SnapshotDownload.ofFirstAvailable(new ClientOptions(line, System.getenv()).members())
-                    .to(draft);
+            SnapshotDownload.ofFirstAvailable(members(line, System.getenv())).to(draft);
             new SnapshotFile(draft).verifyFiles(RocksBackend::verifyFile);
             DurableFiles.move(draft, file);
         } finally {
@@ -99,9 +109,8 @@ public final class SnapshotCommands {
         if (bump < 2) {
             line.problem("--bump-revision", "is less than 2");
         }
-        var client = new ClientOptions(line.check(), System.getenv());
         PrintStream out = System.out;
-        try (var command = new PromoteCommand(client.members(), out)) {
+        try (var command = new PromoteCommand(members(line.check(), System.getenv()), out)) {
             if (line.isOn("--abort")) {
                 command.abort();
                 return 0;
@@ -111,7 +120,8 @@ public final class SnapshotCommands {
                 boolean accepted =
                         command.acceptSource(() ->
                                 !dryRun
-                                        && client.isConfirmed(
+                                        && isConfirmed(
+                                                line,
                                                 "Drop the copy",
                                                 "nothing was changed",
                                                 "drops the copy"));
@@ -123,12 +133,65 @@ public final class SnapshotCommands {
                             line.isOn("--allow-two-writers"),
                             () ->
                                     !dryRun
-                                            && client.isConfirmed(
+                                            && isConfirmed(
+                                                    line,
                                                     "Promote this cluster",
                                                     "nothing was changed",
                                                     "promotes"));
             return promoted || dryRun ? 0 : 1;
         }
+    }
+
+    /// The members that a command calls; at least one. Asks for the password of a user who has
+    /// none.
+    static List<SnapshotDownload.Member> members(
+            CommandLine line, Map<String, String> environment) {
+        var flags = EtcdctlFlags.ofStoreCommand(line, environment);
+        Optional<Path> trusted = flags.authority();
+        Optional<KeyFiles> own = flags.identity(KeyFiles::new);
+        boolean secure = trusted.isPresent() || own.isPresent();
+        List<URI> urls =
+                flags.endpoints().stream()
+                        .filter(text -> !text.isBlank())
+                        .map(text -> url(text.strip(), secure))
+                        .toList();
+        if (urls.isEmpty()) {
+            throw new UsageException("--endpoints names no member");
+        }
+        Optional<Login> account =
+                flags.user()
+                        .map(name -> new Login(name, flags.password(EtcdctlFlags::askOnAnyInput)));
+        return urls.stream()
+                .map(url -> new SnapshotDownload.Member(url, trusted, own, account))
+                .toList();
+    }
+
+    private static URI url(String text, boolean secure) {
+        return SocketUrl.endpoint(text, secure)
+                .orElseThrow(() ->
+                        new UsageException("--endpoints: not [http[s]://]HOST:PORT: " + text));
+    }
+
+    /// Asks on standard input, unless `--yes` is given.
+    ///
+    /// @param declined printed for any answer but yes
+    /// @param verb what `--yes` does without asking
+    static boolean isConfirmed(CommandLine line, String question, String declined, String verb)
+            throws IOException {
+        if (line.isOn("--yes")) {
+            return true;
+        }
+        System.out.print(question + "? [y/N] ");
+        System.out.flush();
+        String answer = new BufferedReader(new InputStreamReader(System.in, UTF_8)).readLine();
+        if (answer != null && answer.strip().matches("(?i)y|yes")) {
+            return true;
+        }
+        System.out.println(
+                answer == null
+                        ? "\n" + declined + "; --yes " + verb + " without asking"
+                        : declined);
+        return false;
     }
 
     /// `simple` is etcdctl's name for `text`.

@@ -238,11 +238,11 @@ final class RestoreCommandTest {
     @Test
     void aSnapshotIsVerifiedToo(@TempDir Path other) throws IOException {
         Path file = other.resolve("saved.db");
-        var client =
-                new ClientOptions(
+        var members =
+                SnapshotCommands.members(
                         CommandLine.parse(StoreCommands.SNAPSHOT, List.of("save", "x")),
                         Map.of("ETCDCTL_ENDPOINTS", absentMember() + "," + endpoint()));
-        SnapshotDownload.ofFirstAvailable(client.members()).to(file);
+        SnapshotDownload.ofFirstAvailable(members).to(file);
 
         assertThat(CommandRun.verify(file.toString()).outputWith(0)).contains("is whole: revision");
         byte[] bytes = Files.readAllBytes(file);

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class ClientOptionsTest {
+final class SnapshotCommandsTest {
     private static final Map<String, String> VARIABLES =
             Map.of(
                     "ETCDCTL_ENDPOINTS",
@@ -58,6 +58,6 @@ final class ClientOptionsTest {
     private static List<SnapshotDownload.Member> members(String words) throws IOException {
         var line =
                 CommandLine.parse(StoreCommands.SNAPSHOT, List.of(("save x " + words).split(" ")));
-        return new ClientOptions(line.check(), VARIABLES).members();
+        return SnapshotCommands.members(line.check(), VARIABLES);
     }
 }
