@@ -33,9 +33,9 @@ public record ClusterStore(LemeClient client) {
     /// @param revision of its last change; 0 if the key does not exist
     record Versioned<T>(T value, long revision) {}
 
-    /// Reads the current record for an update.
+    /// Reads the current value when it is needed.
     interface Source<T> {
-        Versioned<T> read() throws IOException;
+        T read() throws IOException;
     }
 
     /// Computes the next record. It may be called several times.
@@ -116,7 +116,8 @@ public record ClusterStore(LemeClient client) {
     }
 
     /// Changes a record by compare-and-swap, in one transaction with other writes.
-    <T extends Record> T update(String key, Source<T> source, Change<T> change, Operation... others)
+    <T extends Record> T update(
+            String key, Source<Versioned<T>> source, Change<T> change, Operation... others)
             throws IOException {
         for (int attempt = 0; attempt < MAX_CONFLICTS; attempt++) {
             Versioned<T> old = source.read();

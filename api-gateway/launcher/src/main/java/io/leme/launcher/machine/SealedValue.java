@@ -43,11 +43,6 @@ final class SealedValue<T extends Record> {
     /// @param content empty if it is sealed under another CA
     record Version<T>(String id, long revision, long keyGeneration, Optional<T> content) {}
 
-    /// Reads this machine's copy of the content.
-    interface Copy<T> {
-        T read() throws IOException;
-    }
-
     SealedValue(MachineContext context, String key, Class<T> type) {
         this.context = context;
         this.key = key;
@@ -58,7 +53,8 @@ final class SealedValue<T extends Record> {
     /// machine has is sealed again when the CA has changed.
     ///
     /// @param installed the id of the machine's copy; empty if it has none
-    Optional<Version<T>> follow(ClusterKeys keys, String installed, Copy<T> copy)
+    /// @param copy reads this machine's copy of the content
+    Optional<Version<T>> follow(ClusterKeys keys, String installed, ClusterStore.Source<T> copy)
             throws IOException {
         Optional<Version<T>> version = read(keys);
         if (version.isEmpty() || !version.get().id.equals(installed)) {
