@@ -44,8 +44,12 @@ public final class BackupImport {
 
     /// The state in a snapshot of either format, or in a database.
     public static DataDirectoryBuilder.Source content(Path file) throws IOException {
-        var snapshot = new SnapshotFile(file);
-        boolean hasChecksum = Files.size(file) % PAGE_BYTES != 0;
+        return content(new SnapshotFile(file), Files.size(file) % PAGE_BYTES != 0);
+    }
+
+    /// @param hasChecksum false if a database may lack its checksum
+    public static DataDirectoryBuilder.Source content(SnapshotFile snapshot, boolean hasChecksum)
+            throws IOException {
         return snapshot.isDatabase()
                 ? new EtcdSnapshot(snapshot, hasChecksum, RocksBackend::open)
                 : snapshot::unpack;
@@ -74,8 +78,12 @@ public final class BackupImport {
                 time.isPresent()
                         ? new RestorePoint.AtTime(time.get().toEpochMilli())
                         : new RestorePoint.End();
-        var log = new RestoreLog(ZoneId.systemDefault(), System.err::println, Ticker.SYSTEM);
-        return new PointInTimeRestore(archive, point, RocksBackend::open, log);
+        return new PointInTimeRestore(archive, point, RocksBackend::open, log());
+    }
+
+    /// Reports the progress of reading an archive on standard error.
+    public static RestoreLog log() {
+        return new RestoreLog(ZoneId.systemDefault(), System.err::println, Ticker.SYSTEM);
     }
 
     /// Opens the archive that a command line names.

@@ -2,18 +2,12 @@ package io.leme.store.cli.snapshot;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.store.archive.restore.ArchiveReader;
-import io.leme.store.archive.restore.RestoreLog;
-import io.leme.store.base.Ticker;
 import io.leme.store.config.InvalidSettingsException;
-import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.WorkDirectory;
-import io.leme.store.offline.etcd.EtcdSnapshot;
-import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.Optional;
 
 /// The options that name a backup: a snapshot, or an archive.
@@ -50,19 +44,5 @@ record BackupOptions(CommandLine line) {
     WorkDirectory workDirectory() throws IOException {
         return new WorkDirectory(
                 Path.of(line.optional("--temp-dir").orElse(System.getProperty("java.io.tmpdir"))));
-    }
-
-    /// The state in a snapshot of either format.
-    ///
-    /// @param skipHashCheck whether a database may lack its checksum
-    static DataDirectoryBuilder.Source content(SnapshotFile file, boolean skipHashCheck)
-            throws IOException {
-        return file.isDatabase()
-                ? new EtcdSnapshot(file, !skipHashCheck, RocksBackend::open)
-                : file::unpack;
-    }
-
-    static RestoreLog log() {
-        return new RestoreLog(ZoneId.systemDefault(), System.err::println, Ticker.SYSTEM);
     }
 }

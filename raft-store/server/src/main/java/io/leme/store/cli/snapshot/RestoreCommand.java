@@ -11,6 +11,7 @@ import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.offline.DataDirectoryBuilder;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.WorkDirectory;
+import io.leme.store.server.BackupImport;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
@@ -38,13 +39,12 @@ final class RestoreCommand {
         checkOptions();
         Optional<SnapshotFile> snapshot = backup.snapshot();
         if (snapshot.isPresent()) {
-            return restore(BackupOptions.content(snapshot.get(), line.isOn("--skip-hash-check")));
+            return restore(BackupImport.content(snapshot.get(), !line.isOn("--skip-hash-check")));
         }
         RestorePoint point = point();
         try (ArchiveReader archive = backup.openArchive()) {
             return restore(
-                    new PointInTimeRestore(
-                            archive, point, RocksBackend::open, BackupOptions.log()));
+                    new PointInTimeRestore(archive, point, RocksBackend::open, BackupImport.log()));
         }
     }
 

@@ -18,6 +18,7 @@ import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.store.server.BackupImport;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
@@ -84,8 +85,7 @@ public final class SnapshotCommands {
     private static int status(CommandLine line) throws IOException {
         boolean json = isJson(line);
         var file = new SnapshotFile(Path.of(line.operands().getFirst()));
-        var status =
-                SnapshotStatus.of(file, BackupOptions.content(file, false), RocksBackend::open);
+        var status = SnapshotStatus.of(file, BackupImport.content(file, true), RocksBackend::open);
         System.out.println(status.text(json));
         return 0;
     }

@@ -5,6 +5,7 @@ import io.leme.store.archive.restore.ArchiveVerifier;
 import io.leme.store.offline.SnapshotFile;
 import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.offline.WorkDirectory;
+import io.leme.store.server.BackupImport;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,8 +24,7 @@ record VerifyBackupCommand(BackupOptions backup) {
 
     private static int verify(SnapshotFile file, Path work) throws IOException {
         var status =
-                SnapshotStatus.of(
-                        file, BackupOptions.content(file, false), RocksBackend::open, work);
+                SnapshotStatus.of(file, BackupImport.content(file, true), RocksBackend::open, work);
         System.out.println(
                 "%s is whole: revision %d, %d keys"
                         .formatted(file.path(), status.revision(), status.totalKeys()));
@@ -36,7 +36,7 @@ record VerifyBackupCommand(BackupOptions backup) {
         int notes = 0;
         try (ArchiveReader archive = backup.openArchive()) {
             for (var report :
-                    new ArchiveVerifier(archive, RocksBackend::open, BackupOptions.log())
+                    new ArchiveVerifier(archive, RocksBackend::open, BackupImport.log())
                             .verify(work)) {
                 System.out.println("timeline " + report.timeline());
                 System.out.println(
