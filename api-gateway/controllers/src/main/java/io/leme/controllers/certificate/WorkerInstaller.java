@@ -38,7 +38,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -234,9 +233,7 @@ public final class WorkerInstaller {
     private void publishClusterInfo(List<X509Certificate> authorities) {
         NamespacedName key = ClusterInfoPublisher.KEY;
         String kubeconfig =
-                ClusterInfoPublisher.kubeconfig(
-                        join.server(),
-                        authorities.stream().map(PemFiles::text).collect(Collectors.joining()));
+                ClusterInfoPublisher.kubeconfig(join.server(), PemFiles.bundle(authorities));
         Consumer<ObjectNode> fill =
                 info -> {
                     annotations(info)

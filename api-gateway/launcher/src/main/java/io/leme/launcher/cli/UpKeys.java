@@ -28,7 +28,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// All generated keys of `leme up`, and the files that are made from them.
@@ -166,18 +165,16 @@ final class UpKeys implements MachineContext.Keys {
             files.add(signer(data).authorityCertificate());
         }
         Path file = data.keys().resolve("client-authorities.crt");
-        String text = files.stream().map(UpKeys::certificates).collect(Collectors.joining());
+        String text =
+                PemFiles.bundle(
+                        files.stream()
+                                .flatMap(each -> PemFiles.certificates(each).stream())
+                                .toList());
         if (Files.notExists(file)
                 || !Files.readString(file, StandardCharsets.ISO_8859_1).equals(text)) {
             DurableFiles.writePublic(file, text);
         }
         return file;
-    }
-
-    private static String certificates(Path file) {
-        return PemFiles.certificates(file).stream()
-                .map(PemFiles::text)
-                .collect(Collectors.joining());
     }
 
     /// Writes the files with which clients on this machine connect.

@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The paths below `/leme/cluster/`. A machine that has never been asked to invite, to replace its
@@ -115,10 +114,7 @@ public final class ClusterRoutes implements AutoCloseable {
     }
 
     private Record greeting() {
-        String authorities =
-                PemFiles.certificates(context.data().authority()).stream()
-                        .map(PemFiles::text)
-                        .collect(Collectors.joining());
+        String authorities = PemFiles.bundle(PemFiles.certificates(context.data().authority()));
         return new Greeting(authorities, context.clock().millis());
     }
 

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /// The signing keys that all machines of a cluster share: three CAs and the key of service account
 /// tokens. They are replaced in three steps, so that machines which are one step apart still accept
@@ -133,7 +132,7 @@ public record ClusterKeys(long generation, Map<String, String> files) {
                 Identity created = CertificateAuthority.create(name, now, random).self();
                 yield Map.of(
                         CERTIFICATES,
-                        text(trusted) + text(created.chain()),
+                        PemFiles.bundle(trusted) + PemFiles.bundle(created.chain()),
                         NEXT_KEY,
                         PemFiles.keyText(created));
             }
@@ -147,7 +146,7 @@ public record ClusterKeys(long generation, Map<String, String> files) {
                         KEY,
                         file(pair + NEXT_KEY),
                         CERTIFICATES,
-                        text(trusted.reversed()),
+                        PemFiles.bundle(trusted.reversed()),
                         CROSS_SIGNED,
                         PemFiles.text(crossSigned));
             }
@@ -162,10 +161,6 @@ public record ClusterKeys(long generation, Map<String, String> files) {
     private String file(String name) {
         return Optional.ofNullable(files.get(name))
                 .orElseThrow(() -> new PkiException(name + " is missing"));
-    }
-
-    private static String text(List<X509Certificate> certificates) {
-        return certificates.stream().map(PemFiles::text).collect(Collectors.joining());
     }
 
     /// Without the keys.

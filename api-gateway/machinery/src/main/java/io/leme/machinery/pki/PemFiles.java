@@ -12,7 +12,9 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
+import java.util.Collection;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.ECPrivateKey;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
@@ -73,6 +75,10 @@ public final class PemFiles {
 
     public static String text(X509Certificate certificate) {
         return PemBlock.text("CERTIFICATE", unchecked(certificate::getEncoded));
+    }
+
+    public static String bundle(Collection<X509Certificate> certificates) {
+        return certificates.stream().map(PemFiles::text).collect(Collectors.joining());
     }
 
     /// In the format PKCS #8.

@@ -197,9 +197,7 @@ public final class PkiDirectory {
 
     private static void write(IdentityFiles files, Identity identity) {
         DurableFiles.writeSecret(files.key(), PemFiles.keyText(identity));
-        DurableFiles.writePublic(
-                files.certificate(),
-                identity.chain().stream().map(PemFiles::text).collect(Collectors.joining()));
+        DurableFiles.writePublic(files.certificate(), PemFiles.bundle(identity.chain()));
     }
 
     private static boolean matches(X509Certificate certificate, CertificateProfile profile)

@@ -16,6 +16,7 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.TextList;
 import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.pki.PemFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
@@ -165,7 +166,7 @@ public final class AuthenticationConfigMaps {
                 own.mergedInto(AuthorityBundle.parse(data.path(field).asText(""))).stream()
                         .filter(each -> each.getNotAfter().toInstant().isAfter(limit))
                         .toList();
-        data.put(field, AuthorityBundle.text(merged));
+        data.put(field, PemFiles.bundle(merged));
     }
 
     /// Appends the missing names to a list in JSON. A list that has all keeps its text.

@@ -3,10 +3,8 @@ package io.leme.gateway.controller;
 import io.leme.machinery.pki.PemFiles;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
-import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The part of one gateway in a bundle of CAs that several servers publish together.
@@ -22,10 +20,6 @@ public record AuthorityBundle(List<X509Certificate> current, Set<X509Certificate
     /// Skips what is no certificate.
     static List<X509Certificate> parse(String bundle) {
         return PemFiles.readableCertificates(bundle.getBytes(StandardCharsets.UTF_8));
-    }
-
-    public static String text(Collection<X509Certificate> bundle) {
-        return bundle.stream().map(PemFiles::text).collect(Collectors.joining());
     }
 
     /// Keeps the order, so that gateways whose files differ only in that write nothing.

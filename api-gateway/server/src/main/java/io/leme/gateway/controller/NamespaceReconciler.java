@@ -12,6 +12,7 @@ import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.machinery.pki.PemFiles;
 import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Collections;
@@ -83,7 +84,7 @@ final class NamespaceReconciler {
     private void publish(AuthorityBundle own, String namespace) {
         ObjectNode map = SystemObjectsBootstrap.object("v1", "ConfigMap", CA_CONFIG_MAP);
         map.withObject("/metadata/annotations").put("kubernetes.io/description", CA_DESCRIPTION);
-        String text = AuthorityBundle.text(own.current());
+        String text = PemFiles.bundle(own.current());
         map.putObject("data").put("ca.crt", text);
         ensuring.ensure(CONFIG_MAPS, namespace, map);
         Resource maps = ensuring.resource(CONFIG_MAPS);
@@ -97,7 +98,7 @@ final class NamespaceReconciler {
         if (merged.equals(published)) {
             return;
         }
-        stored.putObject("data").put("ca.crt", AuthorityBundle.text(merged));
+        stored.putObject("data").put("ca.crt", PemFiles.bundle(merged));
         maps.update(RequestContext.GATEWAY, name, "", stored, ControllerWrites.OPTIONS);
         if (namespace.equals("kube-system")
                 && merged.size() > own.current().size()

@@ -1,7 +1,6 @@
 package io.leme.gateway.server;
 
 import io.leme.common.file.DurableFiles;
-import io.leme.gateway.controller.AuthorityBundle;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiException;
 import java.io.UncheckedIOException;
@@ -53,7 +52,7 @@ final class AuthorityHistory {
                         .toList();
         if (replacing && !known.equals(before)) {
             try {
-                DurableFiles.writePublic(file, AuthorityBundle.text(known));
+                DurableFiles.writePublic(file, PemFiles.bundle(known));
             } catch (PkiException | UncheckedIOException failure) {
                 LOG.warn("Replaced CAs may stay published: {}", failure.getMessage());
             }

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Opens the Java client on a gateway, with the server and the credentials of a kubeconfig.
@@ -95,8 +94,7 @@ public final class GatewayKeys {
             throws IOException {
         Path file = Files.createTempFile("leme-client", ".pem");
         try {
-            String chain =
-                    identity.chain().stream().map(PemFiles::text).collect(Collectors.joining());
+            String chain = PemFiles.bundle(identity.chain());
             Files.writeString(file, chain + PemFiles.text(identity.key()));
             return builder.tls(tls.withIdentity(file, file)).build();
         } finally {
