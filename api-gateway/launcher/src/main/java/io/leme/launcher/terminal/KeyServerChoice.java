@@ -5,7 +5,6 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
-import io.leme.client.kv.RangeOptions;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
 import io.leme.launcher.flag.UpDataDirectory;
@@ -13,6 +12,7 @@ import io.leme.launcher.terminal.api.ClusterOptions;
 import io.leme.launcher.terminal.api.GatewayKeys;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.api.UpAddresses;
+import io.leme.launcher.terminal.key.SelectedKeys;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.launcher.terminal.top.EndpointOptions;
 import java.nio.file.Files;
@@ -131,10 +131,7 @@ record KeyServerChoice(CommandLine line, Terminal terminal, ByteSequence key, Ke
     /// True after a failure too, which the command's own call then reports.
     private boolean hasKeys(LemeClient store) {
         try {
-            return store.kv()
-                    .range(range, RangeOptions.standard().withLimit(1))
-                    .first()
-                    .isPresent();
+            return new SelectedKeys(store, range).exist();
         } catch (StoreException _) {
             return true;
         }

@@ -42,13 +42,15 @@ public record SelectedKeys(LemeClient client, KeyRange range) {
         return client.kv().range(range, RangeOptions.standard().withLimit(1)).revision();
     }
 
+    /// Whether one of the keys exists now.
+    public boolean exist() {
+        return client.kv().range(range, RangeOptions.standard().withLimit(1)).first().isPresent();
+    }
+
     /// Whether one of the keys exists or has a history. False if that can't be found out.
     public boolean areKnown() {
         try {
-            return client.kv()
-                            .range(range, RangeOptions.standard().withLimit(1))
-                            .first()
-                            .isPresent()
+            return exist()
                     || read(changes().newestFirst().keysOnly().limit(1)).findAny().isPresent();
         } catch (StoreException _) {
             return false;
