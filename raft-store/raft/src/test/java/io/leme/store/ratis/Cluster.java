@@ -50,8 +50,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 /// only in [#passTimeUntil], and while [#leader] finds none.
 public final class Cluster implements AutoCloseable {
 
-    private static final Timing TIMING = new Timing(100, 1_000);
-
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final Duration POLL = Duration.ofMillis(5);
     private static final long ID = 0xc1057e4L;
@@ -68,6 +66,7 @@ public final class Cluster implements AutoCloseable {
     private final Set<Integer> isolated = ConcurrentHashMap.newKeySet();
     private final ManualTicker electionTicker = new ManualTicker();
     private long id = ID;
+    private Timing timing = new Timing(100, 1_000);
 
     private Cluster(Path root, int founders, int size, Retention retention, Optional<PeerTls> tls) {
         this.root = root;
@@ -89,6 +88,12 @@ public final class Cluster implements AutoCloseable {
     static Cluster startWithId(Path root, int size, long id) {
         Cluster cluster = unstarted(root, size);
         cluster.id = id;
+        return startAll(cluster);
+    }
+
+    static Cluster startWithTiming(Path root, int size, Timing timing) {
+        Cluster cluster = unstarted(root, size);
+        cluster.timing = timing;
         return startAll(cluster);
     }
 
@@ -179,7 +184,7 @@ public final class Cluster implements AutoCloseable {
                 seen,
                 new PeerListeners(
                         List.of(new Address("127.0.0.1", ports[member])), false, Set.of()),
-                TIMING,
+                timing,
                 tls,
                 joining,
                 true,

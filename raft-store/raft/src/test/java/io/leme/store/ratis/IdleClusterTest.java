@@ -4,7 +4,9 @@ import static io.leme.store.ratis.Cluster.eventually;
 import static io.leme.store.ratis.Cluster.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.store.ratis.config.RatisSettings.Timing;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,26 @@ class IdleClusterTest {
             assertThat(first.log().pace().isIdle()).isFalse();
             var _ = get(cluster.leader().submit("after"));
             assertThat(cluster.leader().state().lines()).contains("after");
+        }
+    }
+
+    /// A busy machine may delay any heartbeat, so the test waits for some in a row that are not
+    /// late.
+    @Test
+    void noHeartbeatIsSkippedIfTheIntervalIsAsLongAsTheIdlePeriod() {
+        try (Cluster cluster = Cluster.startWithTiming(directory, 2, new Timing(200, 1_000))) {
+            Cluster.Node leader = cluster.leader();
+            int follower = cluster.follower().member();
+            awaitIdle(cluster);
+
+            eventually(
+                    "five heartbeats within six intervals",
+                    () -> {
+                        long start = System.nanoTime();
+                        long wanted = answeredHeartbeats(leader, follower) + 5;
+                        eventually("five", () -> answeredHeartbeats(leader, follower) >= wanted);
+                        return System.nanoTime() - start < Duration.ofMillis(6 * 200).toNanos();
+                    });
         }
     }
 

@@ -51,6 +51,7 @@ public final class InlineLogAppender extends LogAppenderBase {
 
     private final Ticker ticker;
     private final long heartbeatMillis;
+    private final UnaryOperator<Duration> idlePause;
     private final RaftLog log;
     private final FollowerLink link;
     private final CommitNotifier notices;
@@ -76,6 +77,7 @@ public final class InlineLogAppender extends LogAppenderBase {
         log = division.getRaftLog();
         this.ticker = pace.ticker();
         this.heartbeatMillis = pace.heartbeatMillis();
+        this.idlePause = pace.idlePause();
         this.link = link;
         this.notices = notices;
         progress =
@@ -84,13 +86,13 @@ public final class InlineLogAppender extends LogAppenderBase {
                         Duration.ofMillis(heartbeatMillis));
         snapshots = new SnapshotNotifier(this, progress, this::deposed);
         backoff = new AppendBackoff(division.properties().minRpcTimeoutMs() / 2);
-        signal = new StickySignal("appender", ticker, pace.pause());
+        signal = new StickySignal("appender", ticker, UnaryOperator.identity());
     }
 
     /// The clock of an appender, and the interval of its heartbeats.
     ///
-    /// @param pause may lengthen the wait for the next heartbeat
-    public record Pace(Ticker ticker, long heartbeatMillis, UnaryOperator<Duration> pause) {}
+    /// @param idlePause replaces that interval while the member is idle
+    public record Pace(Ticker ticker, long heartbeatMillis, UnaryOperator<Duration> idlePause) {}
 
     @Override
     public long getCallId() {
@@ -150,12 +152,24 @@ public final class InlineLogAppender extends LogAppenderBase {
                 if (pause.isPositive()) {
                     Thread.sleep(pause);
                 } else if (!missed) {
-                    var _ = signal.await(getHeartbeatWaitTimeMs(), TimeUnit.MILLISECONDS);
+                    awaitWork();
                 }
             }
         } finally {
             Optional.ofNullable(streams).ifPresent(AppendStreams::complete);
             notices.close();
+        }
+    }
+
+    /// An idle member sends a heartbeat after each of its pauses. If it counted from the last
+    /// reply, it would skip every second one when the reply has come late in the pause.
+    private void awaitWork() throws InterruptedException {
+        Duration usual = Duration.ofMillis(heartbeatMillis);
+        Duration pause = idlePause.apply(usual);
+        if (pause.equals(usual)) {
+            var _ = signal.await(getHeartbeatWaitTimeMs(), TimeUnit.MILLISECONDS);
+        } else if (!signal.await(pause.toNanos(), TimeUnit.NANOSECONDS)) {
+            triggerHeartbeat();
         }
     }
 
