@@ -201,12 +201,17 @@ final class CacheTraining implements AutoCloseable {
                 get a --endpoints STORE
                 status --endpoints STORE
                 kv get a --data-dir data
+                kv get a --endpoints https://localhost:PORT --cacert data/pki/ca.crt \
+                --cert data/pki/admin.crt --key data/pki/admin.key
                 status --data-dir data
                 status --kubeconfig kubeconfig
                 get namespaces --data-dir data
                 log namespaces --since 1h --data-dir data
                 """;
-        String escaped = commands.replace("STORE", url).replace("\n", "\\n");
+        String escaped =
+                commands.replace("STORE", url)
+                        .replace("PORT", ports.get(2).toString())
+                        .replace("\n", "\\n");
         Files.writeString(directory.resolve("options"), "-Dleme.training=\"" + escaped + '"');
         if (!awaitLine(0, "Leme is ready") || !awaitLine(1, "ready to serve client requests")) {
             return false;
