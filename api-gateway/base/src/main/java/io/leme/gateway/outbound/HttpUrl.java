@@ -98,8 +98,8 @@ public record HttpUrl(
     }
 
     /// Spares a command the 10 ms in which [IDN] loads its tables, if the name is plain.
-    private static String asciiName(String name) {
-        return PLAIN_NAME.matcher(name).matches() ? name : IDN.toASCII(name);
+    static String asciiName(String name) {
+        return name.isEmpty() || PLAIN_NAME.matcher(name).matches() ? name : IDN.toASCII(name);
     }
 
     /// The URL of an address, with the name by which it was found, if any.

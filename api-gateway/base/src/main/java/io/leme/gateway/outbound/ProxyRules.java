@@ -2,7 +2,6 @@ package io.leme.gateway.outbound;
 
 import io.leme.machinery.meta.format.IpAddress;
 import io.leme.machinery.meta.format.IpNetwork;
-import java.net.IDN;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -105,7 +104,7 @@ final class ProxyRules {
         String domain = entry.replaceFirst("^\\*?\\.", "");
         String start = domain.equals(entry) ? "." : "";
         try {
-            String suffix = "." + IDN.toASCII(domain);
+            String suffix = "." + HttpUrl.asciiName(domain);
             return url ->
                     !domain.isEmpty()
                             && (start + url.host()).endsWith(suffix)

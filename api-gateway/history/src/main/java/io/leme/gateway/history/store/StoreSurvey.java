@@ -27,6 +27,9 @@ public final class StoreSurvey {
     /// Longer than a console's, because it includes connecting.
     public static final Duration PATIENCE = Duration.ofSeconds(4);
 
+    /// A sum, because multiplying a duration initializes `BigDecimal`, which costs a command 10 ms.
+    private static final Duration METRICS_PATIENCE = PATIENCE.plus(PATIENCE);
+
     private static final int MAX_URLS = 32;
     private static final Comparator<MemberAnswer> BY_PROGRESS =
             Comparator.<MemberAnswer>comparingLong(each -> each.status().raft().term())
@@ -74,7 +77,7 @@ public final class StoreSurvey {
     private MemberAnswer ask(String url, Maintenance member) {
         Endpoint endpoint = member.endpoints().getFirst();
         // Both requests open a connection, and their handshakes overlap.
-        var page = metrics.read(endpoint, PATIENCE.multipliedBy(2));
+        var page = metrics.read(endpoint, METRICS_PATIENCE);
         MemberStatus status = StoreStatus.within(PATIENCE, member.statusAsync(endpoint)).join();
         var follow =
                 StoreStatus.briefly(member.followProgressAsync())
