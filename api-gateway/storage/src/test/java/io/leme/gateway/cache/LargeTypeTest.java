@@ -27,7 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +136,21 @@ class LargeTypeTest {
 
         pods.awaitIndex();
         pods.assertSelectorsAreRight();
+    }
+
+    /// The many labels make the write of the last chunk slow, so that the list can overtake it.
+    @RepeatedTest(3)
+    @Timeout(60)
+    void anIndexIsCompleteOnlyWhenItsLastChunkCanBeRead() throws InterruptedException {
+        List<String> labels = IntStream.range(0, 300).mapToObj("\"k%d\":\"v\""::formatted).toList();
+        IntStream.range(0, 100).forEach(i -> pods.put("a/p" + i, String.join(",", labels), "", ""));
+        pods.start(folder);
+
+        while (pods.stores.indexProgress().getOrDefault(LargePods.TYPE.resource(), 0.0) < 1) {
+            Thread.sleep(Duration.ofNanos(100_000));
+        }
+
+        pods.assertListsLikeTheStore(selection("", "k0=v", ""), new ReadVersion.Any(), 0);
     }
 
     @Test

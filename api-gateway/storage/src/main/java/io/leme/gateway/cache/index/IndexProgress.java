@@ -22,6 +22,10 @@ final class IndexProgress {
     /// The keys that the scan has yet to read; 0 when it is complete, and -1 before it has begun.
     volatile long remaining = -1;
 
+    /// Whether the last chunk is in the database. `remaining` is 0 earlier, because it is written
+    /// with that chunk.
+    volatile boolean complete;
+
     /// The sum of `objects` and `remaining` after the last chunk. Within a chunk only `objects`
     /// moves.
     private volatile long expected;
@@ -40,6 +44,7 @@ final class IndexProgress {
         progress.objects = in.getLong();
         progress.unreadable = in.getLong();
         progress.setRemaining(in.getLong());
+        progress.complete = progress.remaining == 0;
         byte[] position = new byte[in.getInt()];
         in.get(position);
         progress.position = IndexKeys.text(position, 0);
@@ -55,10 +60,11 @@ final class IndexProgress {
 
     /// Derives the remaining keys from `expected`, so that the total is stable during a chunk.
     IndexedObjects.Status status() {
+        boolean done = complete;
         long unread = remaining;
         long indexed = objects;
-        long left = unread > 0 ? Math.max(1, expected - indexed) : unread;
-        return new IndexedObjects.Status(indexed, left, unreadable, oldest);
+        long left = unread < 0 ? unread : Math.max(1, expected - indexed);
+        return new IndexedObjects.Status(indexed, done ? 0 : left, unreadable, oldest);
     }
 
     byte[] encode() {

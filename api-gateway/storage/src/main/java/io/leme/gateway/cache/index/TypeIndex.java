@@ -72,7 +72,7 @@ final class TypeIndex {
     }
 
     boolean isComplete() {
-        return progress.remaining == 0;
+        return progress.complete;
     }
 
     /// The first revision for which the index answers, once it is complete.
@@ -128,6 +128,7 @@ final class TypeIndex {
             progress.position = chunk.next();
             progress.setRemaining(chunk.remaining());
         });
+        progress.complete = progress.remaining == 0;
     }
 
     private Set<String> pathsAhead(IndexDatabase.Cursor rows) {
