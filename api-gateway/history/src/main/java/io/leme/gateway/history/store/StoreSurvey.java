@@ -27,7 +27,7 @@ public final class StoreSurvey {
     /// Longer than a console's, because it includes connecting.
     public static final Duration PATIENCE = Duration.ofSeconds(4);
 
-    /// A sum, because multiplying a duration initializes `BigDecimal`, which costs a command 10 ms.
+    /// Avoids `multipliedBy`, because that initializes `BigDecimal`, which takes a new JVM 10 ms.
     private static final Duration METRICS_PATIENCE = PATIENCE.plus(PATIENCE);
 
     private static final int MAX_URLS = 32;

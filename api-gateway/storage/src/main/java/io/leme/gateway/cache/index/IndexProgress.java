@@ -19,11 +19,11 @@ final class IndexProgress {
     volatile long objects;
     volatile long unreadable;
 
-    /// The keys that the scan has yet to read; 0 when it is complete, and -1 before it has begun.
+    /// The keys that the scan has yet to read; -1 before it has begun.
     volatile long remaining = -1;
 
-    /// Whether the last chunk is in the database. `remaining` is 0 earlier, because it is written
-    /// with that chunk.
+    /// Whether the scan's last chunk is in the database. Readers must check this and not
+    /// `remaining`, which becomes 0 before the write of that chunk has finished.
     volatile boolean complete;
 
     /// The sum of `objects` and `remaining` after the last chunk. Within a chunk only `objects`

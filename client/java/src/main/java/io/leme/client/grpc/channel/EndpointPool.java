@@ -57,7 +57,7 @@ public final class EndpointPool implements AutoCloseable {
 
     /// @throws IllegalArgumentException if the client was not built with this endpoint
     public EndpointChannel member(Endpoint endpoint) {
-        // Compares identities first, because a new JVM takes 10 ms to link a record's `equals`.
+        // `Objects.equals` tries `==` first, which saves a new JVM 10 ms for linking `equals`.
         return members.stream()
                 .filter(candidate -> Objects.equals(candidate.endpoint(), endpoint))
                 .findFirst()
