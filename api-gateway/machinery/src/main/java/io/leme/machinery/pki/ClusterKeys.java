@@ -128,7 +128,7 @@ public record ClusterKeys(long generation, Map<String, String> files) {
         return switch (phase()) {
             case NO_REPLACEMENT -> {
                 // A name of its own, because some clients look up an issuer by name alone.
-                String name = "leme-ca-%08x".formatted(random.nextInt());
+                String name = "%s-%08x".formatted(PkiDirectory.AUTHORITY_NAME, random.nextInt());
                 Identity created = CertificateAuthority.create(name, now, random).self();
                 yield Map.of(
                         CERTIFICATES,

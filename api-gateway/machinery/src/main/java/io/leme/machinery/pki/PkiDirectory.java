@@ -2,6 +2,7 @@ package io.leme.machinery.pki;
 
 import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import javax.security.auth.x500.X500Principal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,6 +34,9 @@ import org.slf4j.LoggerFactory;
 public final class PkiDirectory {
     /// Remaining validity at which an identity is renewed.
     static final Duration RENEWED_BEFORE_END = Duration.ofDays(30);
+
+    /// The names of all generated CAs begin with this.
+    static final String AUTHORITY_NAME = "leme-ca";
 
     private static final String NEW_AUTHORITY =
             "For a new CA, which no client trusts yet, move only ca.crt and ca.key away: other"
@@ -94,6 +99,9 @@ public final class PkiDirectory {
         if (Files.exists(crossSigned)) {
             chain.addAll(PemFiles.certificates(crossSigned));
         }
+        if (!isGenerated(files, profile)) {
+            setAside(files);
+        }
         write(files, new Identity(chain, issued.key()));
         return files;
     }
@@ -113,6 +121,7 @@ public final class PkiDirectory {
             if (Files.exists(files.certificate())) {
                 LOG.info("Replacing {}: {}", files.key(), unusable.getMessage());
             }
+            setAside(files);
             write(files, authority.issue(profile, clock.instant()));
         }
         return files;
@@ -166,7 +175,8 @@ public final class PkiDirectory {
     private static CertificateAuthority authority(Path folder, Instant now, SecureRandom random) {
         IdentityFiles files = authorityFiles(folder);
         if (!Files.exists(files.certificate())) {
-            var authority = CertificateAuthority.create("leme-ca", now, random);
+            var authority = CertificateAuthority.create(AUTHORITY_NAME, now, random);
+            setAside(files);
             write(files, authority.self());
             return authority;
         }
@@ -193,6 +203,42 @@ public final class PkiDirectory {
                     NEW_AUTHORITY);
         }
         return new CertificateAuthority(self, random);
+    }
+
+    /// Whether this class has issued the identity, under the present CA or an earlier one.
+    private boolean isGenerated(IdentityFiles files, CertificateProfile profile) {
+        try {
+            X509Certificate certificate = files.readPair().certificate();
+            X500Principal issuer = certificate.getIssuerX500Principal();
+            return CertificateSubject.of(certificate).commonName().equals(profile.commonName())
+                    && (issuer.getName().startsWith("CN=" + AUTHORITY_NAME)
+                            || IssuerCheck.isIssuedBy(certificate, authority.self().certificate()));
+        } catch (PkiException | CertificateException _) {
+            return false;
+        }
+    }
+
+    /// Keeps a key that an operator may have put here, because it may be the only copy.
+    private static void setAside(IdentityFiles files) {
+        if (!Files.exists(files.key())) {
+            return;
+        }
+        try {
+            Path aside = Files.createTempDirectory(files.key().resolveSibling("."), "replaced-");
+            for (Path file : List.of(files.key(), files.certificate())) {
+                if (Files.exists(file)) {
+                    Files.move(file, aside.resolve(file.getFileName()));
+                }
+            }
+            DurableFiles.sync(aside);
+            LOG.warn(
+                    "{} is moved to {}, because it is no generated key with its certificate. A"
+                            + " certificate of your own belongs into --tls-cert-file",
+                    files.key(),
+                    aside.normalize());
+        } catch (IOException e) {
+            throw new PkiException("can't set " + files.key() + " aside", e);
+        }
     }
 
     private static void write(IdentityFiles files, Identity identity) {

@@ -3,6 +3,7 @@ package io.leme.machinery.pki;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.tls.Identity;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,6 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PkiDirectoryTest {
     private static final Instant START = Instant.parse("2026-11-22T12:00:00Z");
@@ -153,6 +156,43 @@ class PkiDirectoryTest {
 
         assertThat(read(open(START).identity("server", SERVER)).getNotAfter()).isAfter(START);
         assertThat(authority()).isEqualTo(first);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"server, true", "server, false", "accounts, false", "ca, false"})
+    void aKeyOfTheOperatorIsSetAside(String name, boolean withCertificate) throws IOException {
+        var other = CertificateAuthority.create("company", START, new SecureRandom());
+        Identity own = other.issue(SERVER, START);
+        Path pki = Files.createDirectory(temporary.resolve("pki"));
+        Files.writeString(pki.resolve(name + ".key"), PemFiles.keyText(own));
+        if (withCertificate) {
+            Files.writeString(pki.resolve(name + ".crt"), PemFiles.bundle(own.chain()));
+        }
+
+        PkiDirectory folder = open(START);
+        folder.identity("server", SERVER);
+        folder.signingKey("accounts", ADMIN);
+
+        assertThat(keysSetAside())
+                .singleElement()
+                .satisfies(key -> assertThat(key).hasContent(PemFiles.keyText(own)));
+    }
+
+    @Test
+    void generatedKeysAreReplacedWithoutACopyAlsoUnderANewAuthority() throws IOException {
+        open(START).identity("admin", ADMIN);
+        open(START.plus(Duration.ofDays(340))).identity("admin", ADMIN);
+        Files.delete(temporary.resolve("pki/ca.crt"));
+        Files.delete(temporary.resolve("pki/ca.key"));
+        open(START.plus(Duration.ofDays(340))).identity("admin", ADMIN);
+
+        assertThat(keysSetAside()).isEmpty();
+    }
+
+    private List<Path> keysSetAside() throws IOException {
+        return DurableFiles.tree(temporary).stream()
+                .filter(file -> file.toString().matches(".*/replaced-.*\\.key"))
+                .toList();
     }
 
     private PkiDirectory open(Instant now) {
