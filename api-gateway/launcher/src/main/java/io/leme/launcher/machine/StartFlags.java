@@ -7,6 +7,7 @@ import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpConfigFile;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.machinery.codec.syntax.YamlScalar;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -35,6 +36,7 @@ public record StartFlags(
         Set<String> configured,
         Set<String> remembered) {
     private static final Logger LOG = LoggerFactory.getLogger(StartFlags.class);
+    private static final String NAME = "--name";
     private static final String CONFIG = "--config";
     private static final String LOG_FORMAT = "--logging-format";
 
@@ -62,6 +64,9 @@ public record StartFlags(
                     .ifPresent(file -> line.assume(CONFIG, file));
         }
         Set<String> configured = new TreeSet<>(addConfigFile(line));
+        if (configured.contains(NAME) && !UpDataDirectory.isUnused(line)) {
+            keepName(line);
+        }
         if (clock.isPresent()) {
             new Join(new JoinOptions(line), files(line), clock.get()).run();
         }
@@ -114,6 +119,15 @@ public record StartFlags(
         CommandLine config = UpConfigFile.read(file.get());
         config.given().forEach(flag -> line.assume(flag, config.all(flag)));
         return Set.copyOf(config.given());
+    }
+
+    /// A member keeps its name for good, also one that has got `true` from `name: y`.
+    private static void keepName(CommandLine line) throws IOException {
+        String converted = YamlScalar.canonical(line.text(NAME));
+        if (files(line).saved().filter(each -> each.name().equals(converted)).isPresent()) {
+            line.forget(NAME);
+            line.assume(NAME, List.of(converted));
+        }
     }
 
     /// With a config file, only the machine's identity and the flags from its join are remembered.

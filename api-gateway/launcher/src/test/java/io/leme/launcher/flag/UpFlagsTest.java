@@ -155,6 +155,7 @@ class UpFlagsTest {
                 "- event-ttl",
                 "config: other.yaml",
                 "name: a\nname: b",
+                "name: a\n---\nevent-ttl: 2h",
                 "tls-san: [[a]]"
             })
     void aMistakeNamesTheFile(String text) {
@@ -169,6 +170,33 @@ class UpFlagsTest {
 
         assertThat(line.text("--emulated-version")).isEqualTo("1.30");
         assertThat(line.text("--quota-backend-bytes")).isEqualTo("8000000000");
+    }
+
+    @Test
+    void aTextStaysAsItIsTypedAndASwitchTakesYamlsWords() throws IOException {
+        CommandLine line =
+                config(
+                        """
+                        ---
+                        name: y
+                        oidc-client-id: 0012345670
+                        oidc-required-claim: {country: NO, on: 1e3}
+                        tls-san: [0x10, off]
+                        client-port: 02379
+                        console: no
+                        feature-gates: {A: yes}
+                        ---
+                        """);
+
+        assertThat(line.given().stream().map(flag -> flag + "=" + line.text(flag)))
+                .containsExactly(
+                        "--name=y",
+                        "--oidc-client-id=0012345670",
+                        "--oidc-required-claim=country=NO,on=1e3",
+                        "--tls-san=0x10,off",
+                        "--client-port=02379",
+                        "--console=false",
+                        "--feature-gates=A=true");
     }
 
     private CommandLine config(String text) throws IOException {

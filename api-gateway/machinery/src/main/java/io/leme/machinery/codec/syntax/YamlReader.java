@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.leme.machinery.meta.status.ErrorLimits;
 import io.leme.machinery.meta.status.GoText;
 import java.io.ByteArrayInputStream;
@@ -34,12 +35,22 @@ public final class YamlReader {
     private final Parser parser;
     private final TreeMeter meter;
     private final YamlAnchors anchors;
-    private final boolean keepsDigits;
+    private final Mode mode;
     private final List<String> duplicates = new ArrayList<>();
     private int depth;
 
-    private YamlReader(Parser parser, TreeMeter meter, boolean keepsDigits) {
-        this.keepsDigits = keepsDigits;
+    /// What is read. A file of settings may have only one document, because others would be
+    /// ignored.
+    enum Mode {
+        OBJECT,
+        /// A fraction such as `1.30` keeps its digits, and is no double.
+        SETTINGS,
+        /// Every scalar that is not null is the text that was typed.
+        TEXTS
+    }
+
+    private YamlReader(Parser parser, TreeMeter meter, Mode mode) {
+        this.mode = mode;
         this.meter = meter;
         this.anchors = new YamlAnchors(meter);
         this.parser = parser;
@@ -47,11 +58,10 @@ public final class YamlReader {
 
     /// @throws IOException with the text of an error in Kubernetes
     public static TreeReader.Read read(byte[] body) throws IOException {
-        return read(body, false);
+        return read(body, Mode.OBJECT);
     }
 
-    /// @param keepsDigits whether a fraction such as `1.30` keeps its digits, and is no double
-    static TreeReader.Read read(byte[] body, boolean keepsDigits) throws IOException {
+    static TreeReader.Read read(byte[] body, Mode mode) throws IOException {
         String text;
         try (var reader = new UnicodeReader(new ByteArrayInputStream(body))) {
             text = reader.readAllAsString();
@@ -61,7 +71,7 @@ public final class YamlReader {
         while (true) {
             try {
                 meter.restart();
-                return parse(tabs.text(), meter, keepsDigits);
+                return parse(tabs.text(), meter, mode);
             } catch (MarkedYAMLException broken) {
                 if (!tabs.replace(broken)) {
                     throw new IOException(YamlErrors.text(broken), broken);
@@ -75,22 +85,38 @@ public final class YamlReader {
         }
     }
 
-    private static TreeReader.Read parse(String text, TreeMeter meter, boolean keepsDigits)
+    private static TreeReader.Read parse(String text, TreeMeter meter, Mode mode)
             throws IOException {
         var options = new LoaderOptions();
         options.setCodePointLimit(Integer.MAX_VALUE);
         var parser = new ParserImpl(new YamlInput(text), options);
-        var reader = new YamlReader(parser, meter, keepsDigits);
+        var reader = new YamlReader(parser, meter, mode);
         parser.getEvent();
         if (parser.checkEvent(Event.ID.StreamEnd)) {
             return new TreeReader.Read(JsonNodeFactory.instance.objectNode(), List.of());
         }
         parser.getEvent();
         JsonNode tree = reader.value();
+        if (mode != Mode.OBJECT) {
+            reader.requireNoFurtherDocument();
+        }
         boolean empty = tree.isNull();
         return new TreeReader.Read(
                 empty ? JsonNodeFactory.instance.objectNode() : tree,
                 List.copyOf(reader.duplicates));
+    }
+
+    /// Accepts empty documents, as after a closing `---`.
+    private void requireNoFurtherDocument() throws IOException {
+        parser.getEvent();
+        while (parser.checkEvent(Event.ID.DocumentStart)) {
+            int line = parser.getEvent().getStartMark().getLine() + 1;
+            if (!value().isNull()) {
+                throw new IOException(
+                        "line " + line + ": a second document begins; merge it into the first");
+            }
+            parser.getEvent();
+        }
     }
 
     private JsonNode value() throws IOException {
@@ -117,7 +143,10 @@ public final class YamlReader {
 
     private JsonNode scalar(ScalarEvent scalar) throws IOException {
         JsonNode value = YamlScalar.value(scalar);
-        return keepsDigits && value.isDouble()
+        if (mode == Mode.TEXTS && !value.isNull() && !value.isTextual()) {
+            return TextNode.valueOf(scalar.getValue());
+        }
+        return mode == Mode.SETTINGS && value.isDouble()
                 ? DecimalNode.valueOf(new BigDecimal(scalar.getValue().replace("_", "")))
                 : value;
     }

@@ -65,6 +65,17 @@ public final class YamlScalar {
         }
     }
 
+    /// The usual spelling of the boolean or number that a text without quotes stands for, such as
+    /// `true` for `yes`; any other text as it is.
+    public static String canonical(String text) {
+        try {
+            JsonNode value = plain(text);
+            return value.isBoolean() || value.isIntegralNumber() ? value.asText() : text;
+        } catch (IOException infinite) {
+            return text;
+        }
+    }
+
     private static String decoded(String text) throws IOException {
         try {
             return new String(Base64.getMimeDecoder().decode(text), StandardCharsets.UTF_8);
