@@ -5,10 +5,10 @@ import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.configfile.ConfigSource;
 import io.leme.machinery.audit.AuditLevel;
 import io.leme.machinery.codec.syntax.TreeReader;
-import io.leme.machinery.codec.syntax.YamlReader;
+import io.leme.machinery.codec.syntax.YamlDocument;
+import io.leme.machinery.meta.BundledText;
 import io.leme.machinery.meta.format.NameRules;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -23,6 +23,7 @@ import org.slf4j.LoggerFactory;
 /// and repeated fields only cause a warning.
 public final class AuditPolicyFile {
     private static final Logger LOG = LoggerFactory.getLogger(AuditPolicyFile.class);
+    private static final String STANDARD = "standard-policy.yaml";
     private static final List<String> STAGES =
             Stream.of(AuditStage.values()).map(AuditStage::text).toList();
 
@@ -51,10 +52,18 @@ public final class AuditPolicyFile {
 
     /// @throws ConfigFileException with the line and the field of each error
     public static AuditPolicy read(Path file) {
-        String text = ConfigSource.read(file);
+        return parse(file, ConfigSource.read(file));
+    }
+
+    /// The policy of a backend that is given none.
+    public static AuditPolicy standard() {
+        return parse(Path.of(STANDARD), BundledText.read(AuditPolicyFile.class, STANDARD));
+    }
+
+    private static AuditPolicy parse(Path file, String text) {
         TreeReader.Read yaml;
         try {
-            yaml = YamlReader.read(text.getBytes(StandardCharsets.UTF_8));
+            yaml = YamlDocument.lenient(text);
         } catch (IOException e) {
             throw new ConfigFileException(file, e);
         }

@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/// What is audited, and where the events go. Nothing is recorded without a policy and a backend.
+/// What is audited, and where the events go. Nothing is recorded without a backend.
 ///
-/// @param policy a file of the kind `Policy` of `audit.k8s.io/v1`
+/// @param policy a file of the kind `Policy` of `audit.k8s.io/v1`; empty for the standard one
 public record AuditSettings(Optional<Path> policy, Optional<Log> log, Optional<Webhook> webhook) {
     public static final AuditSettings NONE =
             new AuditSettings(Optional.empty(), Optional.empty(), Optional.empty());

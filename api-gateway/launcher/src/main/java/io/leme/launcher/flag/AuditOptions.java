@@ -6,17 +6,21 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntBiFunction;
 
 /// Reads the audit flags.
 final class AuditOptions {
     private static final String EVENT_VERSION = "audit.k8s.io/v1";
     private static final long MEGABYTE = 1 << 20;
+    private static final int SMALL_LOG_MEGABYTES = 20;
+    private static final int SMALL_LOG_BACKUPS = 5;
 
     private AuditOptions() {}
 
-    static AuditSettings settings(CommandLine line) {
+    /// @param standardLog the file that gets the events if no backend is given
+    static AuditSettings settings(CommandLine line, Optional<Path> standardLog) {
         Optional<Path> policy = FlagChecks.file(line, "--audit-policy-file");
-        var log = line.path("--audit-log-path").map(path -> log(path, line));
+        var log = line.path("--audit-log-path").map(path -> log(path, line, false));
         var webhook =
                 FlagChecks.file(line, "--audit-webhook-config-file")
                         .map(kubeconfig ->
@@ -25,10 +29,10 @@ final class AuditOptions {
                                         line.duration("--audit-webhook-initial-backoff"),
                                         mode("--audit-webhook-", line),
                                         truncation("--audit-webhook-", line)));
-        boolean hasBackend = log.isPresent() || webhook.isPresent();
-        if (policy.isEmpty() && hasBackend) {
-            line.warn("no audit events are recorded without --audit-policy-file");
-        } else if (policy.isPresent() && !hasBackend) {
+        if (log.isEmpty() && webhook.isEmpty()) {
+            log = standardLog.map(path -> log(path, line, true));
+        }
+        if (policy.isPresent() && log.isEmpty() && webhook.isEmpty()) {
             line.warn(
                     "no audit events are recorded without --audit-log-path or"
                             + " --audit-webhook-config-file");
@@ -36,11 +40,14 @@ final class AuditOptions {
         return new AuditSettings(policy, log, webhook);
     }
 
-    private static AuditSettings.Log log(Path path, CommandLine line) {
+    /// @param besideData whether the log shares the disk of the store, and is small by default
+    private static AuditSettings.Log log(Path path, CommandLine line, boolean besideData) {
+        ToIntBiFunction<String, Integer> limit =
+                (flag, small) -> besideData && !line.isGiven(flag) ? small : line.count(flag);
         var rotation =
                 new AuditSettings.Rotation(
-                        line.count("--audit-log-maxsize") * MEGABYTE,
-                        line.count("--audit-log-maxbackup"),
+                        limit.applyAsInt("--audit-log-maxsize", SMALL_LOG_MEGABYTES) * MEGABYTE,
+                        limit.applyAsInt("--audit-log-maxbackup", SMALL_LOG_BACKUPS),
                         Duration.ofDays(line.count("--audit-log-maxage")),
                         line.isOn("--audit-log-compress"));
         return new AuditSettings.Log(

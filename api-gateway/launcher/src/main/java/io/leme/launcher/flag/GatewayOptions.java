@@ -61,7 +61,10 @@ final class GatewayOptions {
                 kubelets(line, up),
                 StoreOptions.storage(line, history, index),
                 RequestOptions.settings(line, beside.stream().toList()),
-                AuditOptions.settings(line),
+                AuditOptions.settings(
+                        line,
+                        upData.filter(_ -> !UpDataDirectory.isUnused(line))
+                                .map(UpDataDirectory::auditLog)),
                 line.number("--v") >= DEBUG_VERBOSITY,
                 line.warnings());
     }

@@ -97,6 +97,11 @@ public record UpDataDirectory(Path root) {
         return Files.exists(workersMarker()) && (Files.exists(store()) || Files.exists(members()));
     }
 
+    /// The audit log, unless another backend is given.
+    Path auditLog() {
+        return root.resolve("audit.log");
+    }
+
     /// Kubeconfig for `kubectl`.
     public Path kubeconfig() {
         return root.resolve("kubeconfig");

@@ -76,9 +76,15 @@ class AuditOptionsTest {
     }
 
     @Test
-    void aBackendWithoutAPolicyIsPointedOut() {
-        assertThat(parse("--audit-log-path=-").notices())
-                .contains("no audit events are recorded without --audit-policy-file");
+    void aClusterOnDiskHasASmallLogUnlessItIsGivenABackend() {
+        AuditSettings.Log log = ParsedFlags.up().gateway().audit().log().orElseThrow();
+
+        assertThat(log.file().orElseThrow()).endsWithRaw(Path.of("leme-data/audit.log"));
+        assertThat(log.rotation())
+                .isEqualTo(new AuditSettings.Rotation(20 << 20, 5, Duration.ofDays(366), false));
+        assertThat(ParsedFlags.up("--audit-log-path=-").gateway().audit().log())
+                .hasValueSatisfying(given -> assertThat(given.file()).isEmpty());
+        assertThat(ParsedFlags.up("--in-memory").gateway().audit().log()).isEmpty();
     }
 
     @ParameterizedTest

@@ -34,7 +34,7 @@ final class AuditWiring {
     /// @throws StartupException if the log can't be opened
     static AuditTrail open(AuditSettings settings, WiringContext context) {
         Optional<AuditPolicy> policy = settings.policy().map(AuditPolicyFile::read);
-        if (policy.isEmpty() || (settings.log().isEmpty() && settings.webhook().isEmpty())) {
+        if (settings.log().isEmpty() && settings.webhook().isEmpty()) {
             return AuditTrail.NONE;
         }
         // Read first, so that an error leaves no log open.
@@ -67,7 +67,11 @@ final class AuditWiring {
         long maxListBytes = memory.totalBytes() / LIST_SHARE_DIVISOR;
         var parts =
                 new AuditTrail.Parts(
-                        policy.get(), backends, maxListBytes, metrics, context.wallClock());
+                        policy.orElseGet(AuditPolicyFile::standard),
+                        backends,
+                        maxListBytes,
+                        metrics,
+                        context.wallClock());
         return context.closer().add(new AuditTrail(parts));
     }
 
