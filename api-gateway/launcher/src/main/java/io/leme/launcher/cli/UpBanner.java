@@ -52,9 +52,7 @@ final class UpBanner {
                         took.toMillis() / MILLIS_PER_SECOND,
                         endpoints.gateway(),
                         endpoints.store(),
-                        gateway.consoleLink(UpCertificates.ADMIN)
-                                .map(link -> "\n  console         " + endpoints.gateway() + link)
-                                .orElse(""),
+                        console(settings, endpoints, gateway),
                         data.kubeconfig(),
                         data.root(),
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",
@@ -67,6 +65,22 @@ final class UpBanner {
                         settings.cluster().isPresent() || join.isPresent()
                                 ? "nodes"
                                 : "namespaces");
+    }
+
+    /// The link signs its reader in as the administrator, so it must not reach a log. A container's
+    /// terminal is a log too, but there a gateway on loopback is out of the reader's reach.
+    private static String console(
+            UpSettings settings, UpEndpoints endpoints, GatewayServer gateway) {
+        if (!settings.gateway().serving().browsers().console()) {
+            return "";
+        }
+        boolean isPrivate =
+                gateway.address().getAddress().isLoopbackAddress() && System.console() != null;
+        return "\n  console         "
+                + endpoints.gateway()
+                + (isPrivate
+                        ? gateway.consoleLink(UpCertificates.ADMIN).orElseThrow()
+                        : "/console/ ('leme console' prints a link that signs you in)");
     }
 
     private static String replication(UpSettings settings) {
