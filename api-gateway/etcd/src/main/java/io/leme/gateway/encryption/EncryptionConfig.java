@@ -1,5 +1,7 @@
 package io.leme.gateway.encryption;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.leme.common.digest.Digests;
 import io.leme.gateway.encryption.kms.KmsEndpoint;
 import io.leme.machinery.meta.GroupResource;
@@ -15,8 +17,22 @@ public record EncryptionConfig(List<Rule> rules, String hash) {
 
     public static final EncryptionConfig NONE = new EncryptionConfig(List.of(), "");
 
+    /// The keys of applications, which are stored as they are, because the store compares them.
+    public static final GroupResource KEYS = new GroupResource("kv.leme.io", "keys");
+
+    /// What to do about a configuration that would have [#KEYS] encrypted.
+    public static final String EXEMPT_KEYS =
+            "the values of keys.kv.leme.io can't be encrypted; to accept that, begin the"
+                    + " configuration with {resources: [keys.kv.leme.io], providers: [{identity:"
+                    + " {}}]}";
+
     public EncryptionConfig {
         rules = List.copyOf(rules);
+    }
+
+    /// Whether a stored value is the work of any provider that encrypts.
+    public static boolean isEncrypted(byte[] stored) {
+        return ProviderChain.isEncrypted(stored);
     }
 
     /// A resource that is named by several rules has the providers of all, in their order.
@@ -47,7 +63,12 @@ public record EncryptionConfig(List<Rule> rules, String hash) {
         record Unencrypted() implements Entry {}
 
         @SuppressWarnings("ArrayRecordComponent") // Neither compared nor printed.
-        record Key(KeyAlgorithm algorithm, String name, byte[] secret) implements Entry {}
+        record Key(KeyAlgorithm algorithm, String name, byte[] secret) implements Entry {
+            /// Whether a stored value names this key.
+            public boolean isNamedBy(byte[] stored) {
+                return ProviderChain.startsWith(stored, Provider.prefixOf(this).getBytes(UTF_8));
+            }
+        }
 
         record Kms(KmsEndpoint endpoint) implements Entry {}
     }

@@ -93,7 +93,16 @@ public final class EncryptionFile {
         List<EncryptionConfig.Rule> rules =
                 atLeastOne(top.resources).stream().map(new EncryptionFile()::rule).toList();
         root.requireValid();
-        return new EncryptionConfig(rules, EncryptionMetrics.hash(text));
+        var config = new EncryptionConfig(rules, EncryptionMetrics.hash(text));
+        // `*.*` alone is accepted here, because kube-apiserver's configurations have it.
+        boolean namesKeys =
+                rules.stream()
+                        .flatMap(rule -> rule.resources().stream())
+                        .anyMatch(each -> each.group().equals(EncryptionConfig.KEYS.group()));
+        if (namesKeys && LoadedKeys.of(config).encrypts(EncryptionConfig.KEYS)) {
+            throw new ConfigFileException(file, EncryptionConfig.EXEMPT_KEYS);
+        }
+        return config;
     }
 
     /// Some errors of YAML quote the text, so all that looks like a key is taken out of them.

@@ -35,6 +35,21 @@ public record LoadedKeys(Map<String, List<String>> fingerprints) {
                 .allMatch(each -> providers(each).contains(writer.providers(each).getFirst()));
     }
 
+    /// Whether new values of a resource are encrypted.
+    public boolean encrypts(GroupResource resource) {
+        return encrypts(resource.group() + "/" + resource.resource());
+    }
+
+    /// Whether new values of all that `other` encrypts are encrypted with these keys too.
+    public boolean encryptsAllOf(LoadedKeys other) {
+        return Stream.concat(fingerprints.keySet().stream(), other.fingerprints.keySet().stream())
+                .allMatch(each -> encrypts(each) || !other.encrypts(each));
+    }
+
+    private boolean encrypts(String pattern) {
+        return !providers(pattern).getFirst().equals(UNENCRYPTED.getFirst());
+    }
+
     /// The most specific pattern counts, as in [ActiveProviders].
     private List<String> providers(String pattern) {
         return Stream.of(pattern, pattern.replaceFirst("/.*", "/*"), "*/*")

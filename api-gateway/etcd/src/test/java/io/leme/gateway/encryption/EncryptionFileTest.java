@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EncryptionFileTest {
     private static final String HEAD =
@@ -100,6 +101,25 @@ class EncryptionFileTest {
                                         """))
                 .hasMessageContainingAll(
                         "line 5", "resource \"secrets\" is masked by earlier rule \"*.\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"keys.kv.leme.io", "*.kv.leme.io"})
+    void theKeysOfApplicationsCanOnlyBeExempted(String name) throws IOException {
+        String rules = HEAD + "resources: [{resources: ['" + name + "'], providers: [%s]}]";
+        String key = "secretbox: {keys: [{name: a, secret: '" + "A".repeat(43) + "='}]}";
+
+        assertThatThrownBy(() -> read(rules.formatted(key)))
+                .hasMessageContaining("keys.kv.leme.io can't be encrypted");
+        assertThat(read(rules.formatted("identity: {}")).rules()).hasSize(1);
+    }
+
+    @Test
+    void aSecondDocumentIsRefused() {
+        String document = HEAD + "resources: [{resources: [secrets], providers: [identity: {}]}]\n";
+
+        assertThatThrownBy(() -> read(document + "---\n" + document))
+                .hasMessageContaining("line 4: a second document");
     }
 
     @Test

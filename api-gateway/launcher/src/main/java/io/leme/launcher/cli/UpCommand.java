@@ -71,7 +71,9 @@ public record UpCommand(
     public void run(StartFlags first) throws IOException, InterruptedException {
         StartFlags flags = first;
         flags.settings().gateway().notices().forEach(LOG::warn);
-        while (!start(flags, SystemdNotifier.ofProcess())) {
+        // One for all attempts, because each notifier feeds the watchdog until the process ends.
+        SystemdNotifier systemd = SystemdNotifier.ofProcess();
+        while (!start(flags, systemd)) {
             LOG.info("Starting again, because the cluster's settings have changed");
             flags = flags.again();
         }
@@ -97,6 +99,9 @@ public record UpCommand(
             FirstStart first = closer.add(FirstStart.in(settings.data(), !peers.isEmpty()));
             boolean newKeys = Files.notExists(settings.data().authority());
             var generated = new UpKeys(settings, settings.inMemory());
+            if (first.founds()) {
+                UpEncryption.found(settings);
+            }
             // Before the store, which finds no quorum with certificates of the wrong year.
             closer.add(KeyRenewal.start(generated::renew));
             var guard = new SplitGuard(settings);
@@ -111,6 +116,7 @@ public record UpCommand(
                 closer.close();
                 return false;
             }
+            UpEncryption.requireKeys(settings, machine.store());
             // Requests use the routes until the gateway is closed.
             Closer afterGateway = closer.add(new Closer());
             progress.stage("starting the gateway");
@@ -120,7 +126,9 @@ public record UpCommand(
             var routes =
                     afterGateway.add(
                             new ClusterRoutes(
-                                    machine.with(port, gateway::encryption), System::nanoTime));
+                                    machine.with(port, gateway::encryption),
+                                    gateway::storedResources,
+                                    System::nanoTime));
             gateway.add(routes.routes());
             gateway.addCheck(new HealthCheck("encryption-keys", routes::fault));
             var endpoints =
@@ -195,6 +203,7 @@ public record UpCommand(
         store.embedded()
                 .ifPresent(member -> {
                     systemd.watch(member::stall);
+                    closer.add("the watchdog's view", () -> systemd.watch(Optional::empty));
                     var _ = member.removed().thenRun(() -> end.accept(EmbeddedStore.REMOVED));
                 });
     }

@@ -34,8 +34,10 @@ public final class GatewayCommands {
             --runtime-config-emulation-forward-compatible
                 Fail if --runtime-config names a version that has more resources in a later release.
             # Audit
-            --audit-policy-file FILE  Audit policy.
-            --audit-log-path FILE  Audit log; - is standard output.
+            --audit-policy-file FILE
+                Audit policy (default: who uses Secrets, changes access or deletes objects).
+            --audit-log-path FILE  Audit log; - is standard output (default of 'leme up' without a
+                webhook: audit.log in the data directory, as 6 files of 20 MB).
             --audit-log-format json|legacy = json  Format of the audit log.
             --audit-log-maxsize MB = 100  Size at which the log is rotated; 0 disables rotation.
             --audit-log-maxbackup N = 100  Number of rotated logs to keep; 0 keeps all.
@@ -86,12 +88,13 @@ public final class GatewayCommands {
             * --bind-address --listen HOST = 127.0.0.1  Address to listen on; 0.0.0.0 for all.
             * --client-port PORT = 2379  Port of the store for etcd clients.
             --peer-port PORT = 2380  Port of the store for peers.
-            --console = true  Serve the web console, and print a one-time administrator link.
+            --console = true  Serve the web console.
             --history-retention DURATION,SIZE  Object history to keep; 0 is none (default:
                 24h,1GiB; in memory 1h,64MiB; for a backup 1GiB).
                 With --follow, only a time.
             --encrypt-secrets
-                Generate a key in the data directory, and encrypt secrets with it from now on.
+                Generate a key in the data directory, and encrypt secrets with it for good (default:
+                in a new, empty cluster; false founds one without a key).
             --max-storage-format N = 0  Highest storage format, so that an earlier release can open
                 the data; 0 is the latest.
             --listen-metrics-urls URLS  Further URLs that serve the store's metrics and health.

@@ -48,7 +48,8 @@ public final class SettingsCommands {
                     "encryption rotate",
                     "Encrypt all secrets with a new key, and retire the old one",
                     """
-                    Also turns encryption on. Machines may be off, and none needs a restart.
+                    Also turns encryption on, which drops the history up to then, because it has
+                    secrets in clear. Machines may be off, and none needs a restart.
                     The command can be interrupted and repeated.
                     $ leme encryption rotate
                     """

@@ -15,6 +15,7 @@ import io.leme.gateway.telemetry.ClusterMetrics;
 import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.machine.JoinProtocol.Application;
 import io.leme.launcher.machine.JoinProtocol.Greeting;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// The paths below `/leme/cluster/`. A machine that has never been asked to invite, to replace its
@@ -48,6 +50,7 @@ public final class ClusterRoutes implements AutoCloseable {
     private final MachineContext context;
     private final Closer closer = new Closer();
     private final Revocations revocations;
+    private final PlaintextRemoval plaintext;
     private volatile Optional<LocalMachine> local = Optional.empty();
 
     private interface Route {
@@ -71,12 +74,18 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private record RevocationRequest(String target) {}
 
-    public ClusterRoutes(MachineContext context, LongSupplier nanoTime) throws IOException {
+    /// @param resources as for [PlaintextRemoval]
+    public ClusterRoutes(
+            MachineContext context,
+            Supplier<Map<String, GroupResource>> resources,
+            LongSupplier nanoTime)
+            throws IOException {
         this.context = context;
         if (context.isWritable() && context.files().key().isPresent()) {
             var _ = local();
         }
         this.revocations = closer.add(new Revocations(context, nanoTime));
+        this.plaintext = closer.add(new PlaintextRemoval(context, resources));
     }
 
     public ProgramRoutes routes() {
@@ -110,7 +119,7 @@ public final class ClusterRoutes implements AutoCloseable {
     }
 
     private MachinesReport report(LastBackup backup) {
-        return MachinesReport.of(context, local, backup);
+        return MachinesReport.of(context, local, backup).with(plaintext.findings());
     }
 
     private Record greeting() {
@@ -139,7 +148,11 @@ public final class ClusterRoutes implements AutoCloseable {
     }
 
     private Record rotate(Exchange exchange) throws IOException {
-        return local().rotation().advance(body(exchange, KeyRotation.Request.class));
+        var progress = local().rotation().advance(body(exchange, KeyRotation.Request.class));
+        if (progress.step() == SharedEncryption.Step.DONE) {
+            plaintext.run(/* again= */ true);
+        }
+        return progress;
     }
 
     private Record advanceTo(Phase goal) throws IOException {

@@ -6,10 +6,12 @@ import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
+import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
 import io.leme.client.kv.Operation;
+import io.leme.client.kv.PutOptions;
 import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.Txn;
 import io.leme.client.maintenance.Member;
@@ -29,6 +31,9 @@ import org.slf4j.LoggerFactory;
 public record ClusterStore(LemeClient client) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStore.class);
     private static final int MAX_CONFLICTS = 100;
+
+    /// Bounds a page of objects to about 32 MB.
+    private static final int PAGE_KEYS = 32;
 
     /// @param revision of its last change; 0 if the key does not exist
     record Versioned<T>(T value, long revision) {}
@@ -98,6 +103,24 @@ public record ClusterStore(LemeClient client) {
             all.add(parse(each, type));
         }
         return all;
+    }
+
+    /// The next objects below a prefix; none at its end.
+    ///
+    /// @param after the last key of the page before; empty for the first page
+    public List<KeyValue> page(String prefix, String after) {
+        var rest =
+                KeyRange.between(
+                        utf8(after.isEmpty() ? prefix : after + "\0"),
+                        KeyRange.prefix(utf8(prefix)).end());
+        return client.kv().range(rest, RangeOptions.standard().withLimit(PAGE_KEYS)).kvs();
+    }
+
+    /// Gives a key another value and leaves it its lease, unless it has changed since it was read.
+    boolean replace(KeyValue old, byte[] value) {
+        var keepLease = PutOptions.standard().withKeepLease(true);
+        var put = Operation.put(old.key(), ByteSequence.wrap(value), keepLease);
+        return writeIfUnchanged(old.key().toUtf8(), old.modRevision(), put);
     }
 
     public void put(String key, String text) {

@@ -1,10 +1,6 @@
 package io.leme.launcher.machine;
 
-import io.leme.client.kv.ByteSequence;
-import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.KeyValue;
-import io.leme.client.kv.Operation;
-import io.leme.client.kv.RangeOptions;
 import io.leme.gateway.encryption.EncryptionConfig;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
 import io.leme.gateway.encryption.GeneratedKeyFile;
@@ -32,9 +28,6 @@ final class KeyRotation {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRotation.class);
     private static final GroupResource SECRETS = new GroupResource("", "secrets");
     private static final Duration MAX_TURN = Duration.ofSeconds(3);
-
-    /// Bounds a page to 32 MB.
-    private static final int PAGE_KEYS = 32;
 
     private static final int MAX_NAMED_SECRETS = 20;
 
@@ -129,8 +122,7 @@ final class KeyRotation {
     private void step(SharedEncryption.Installed now, List<Entry> providers) throws IOException {
         switch (now.step()) {
             case DONE -> {
-                String name = "key-%08x".formatted(context.random().nextInt());
-                providers.add(GeneratedKeyFile.newKey(name, context.random()));
+                providers.add(GeneratedKeyFile.newKey(context.random()));
                 publish(providers, Step.NEW_KEY_READS);
             }
             case NEW_KEY_READS -> {
@@ -200,19 +192,10 @@ final class KeyRotation {
     ///
     /// @return whether the last secret is reached
     private boolean rewriteSome() {
-        String prefix = secrets();
         ValueTransformer keys = context.encryption().get().orElseThrow().transformer(SECRETS);
         var turn = new WaitLimit(MAX_TURN);
         while (turn.left().isPositive()) {
-            var rest =
-                    KeyRange.between(
-                            ByteSequence.utf8(position.isEmpty() ? prefix + "/" : position + "\0"),
-                            ByteSequence.utf8(prefix + "0"));
-            List<KeyValue> page =
-                    store.client()
-                            .kv()
-                            .range(rest, RangeOptions.standard().withLimit(PAGE_KEYS))
-                            .kvs();
+            List<KeyValue> page = store.page(secrets() + "/", position);
             if (page.isEmpty()) {
                 return true;
             }
@@ -235,11 +218,8 @@ final class KeyRotation {
             }
             return;
         }
-        if (plain.stale()) {
-            var put =
-                    Operation.put(
-                            secret.key(), ByteSequence.wrap(keys.toStorage(key, plain.value())));
-            rewritten += store.writeIfUnchanged(key, secret.modRevision(), put) ? 1 : 0;
+        if (plain.stale() && store.replace(secret, keys.toStorage(key, plain.value()))) {
+            rewritten++;
         }
     }
 }

@@ -61,6 +61,11 @@ record MachinesReport(
                 context.hasLocalMembers(), started, ClusterFindings.of(context, machine), backup);
     }
 
+    MachinesReport with(List<Finding> further) {
+        var all = Stream.concat(problems.stream(), further.stream()).toList();
+        return new MachinesReport(local, machines, all, backup);
+    }
+
     /// The number of problems of every kind, by its label.
     Map<String, Long> counts() {
         Map<String, Long> counts = new TreeMap<>();

@@ -169,7 +169,8 @@ final class SettingsCommand extends ApiCommand {
         terminal.out()
                 .line("All secrets are encrypted with a new key, and no other key is in use.");
         terminal.note(
-                "Take a backup now. Earlier versions of secrets in the history are unreadable.");
+                "Take a backup now. Earlier versions of secrets are unreadable; if they were in"
+                        + " clear, all history up to the last of them is dropped.");
     }
 
     private static String joined(JsonNode names) {

@@ -62,7 +62,7 @@ class KeyRotationTest {
 
     @Test
     void encryptionIsTurnedOnAndItsKeyRotatedWhileAMachineIsOff() throws Exception {
-        TestMachine a = machine("a").found("--name=a");
+        TestMachine a = machine("a").found("--name=a", "--encrypt-secrets=false");
         a.writeSecret("early");
         TestMachine b = machine("b").join(a.invite(), "--name=b");
         assertEventually(() -> b.leme().output("encryption rotate"));
@@ -138,7 +138,7 @@ class KeyRotationTest {
 
     @Test
     void noKeyIsGeneratedThatTheNextStartWouldLack() throws Exception {
-        TestMachine a = machine("a").found();
+        TestMachine a = machine("a").found("--encrypt-secrets=false");
         Path own = folder.resolve("own.yaml");
         Entry key = GeneratedKeyFile.newKey("own", new SecureRandom());
         GeneratedKeyFile.write(own, GeneratedKeyFile.text(List.of(key, new Entry.Unencrypted())));

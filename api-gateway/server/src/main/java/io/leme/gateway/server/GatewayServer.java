@@ -33,6 +33,7 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.codec.schema.ProtobufSchemas;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.machinery.workqueue.WorkGate;
@@ -40,6 +41,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -360,6 +362,15 @@ public final class GatewayServer implements AutoCloseable {
     /// Empty until the gateway serves.
     public Optional<Encryption> encryption() {
         return checks.attached().map(api -> api.storage().encryption());
+    }
+
+    /// The resources that have objects in the store, by the prefixes of their keys; none until the
+    /// gateway is ready.
+    public Map<String, GroupResource> storedResources() {
+        return checks.attached()
+                .filter(_ -> ready.get())
+                .map(api -> api.registry().catalog().byKeyPrefix(settings.store().prefix()))
+                .orElse(Map.of());
     }
 
     /// Whether the port has ever passed requests on to the API.

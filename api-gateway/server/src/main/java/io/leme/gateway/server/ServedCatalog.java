@@ -5,6 +5,7 @@ import io.leme.gateway.controller.LocalApiServices;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.computed.PodBindings;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.release.RuntimeConfig;
 import java.util.ArrayList;
@@ -45,6 +46,20 @@ final class ServedCatalog implements Supplier<ResourceCatalog> {
     @Override
     public ResourceCatalog get() {
         return all;
+    }
+
+    /// The stored resources, in the groups in which they are stored, by the prefixes of their keys.
+    Map<String, GroupResource> byKeyPrefix(String root) {
+        Map<String, GroupResource> found = new HashMap<>();
+        for (Resource each : all.all()) {
+            String name = each.definition().resource().resource();
+            each.form()
+                    .ifPresent(form ->
+                            found.put(
+                                    root + form.storageKey().substring("/registry".length()),
+                                    new GroupResource(form.storedKind().group(), name)));
+        }
+        return found;
     }
 
     /// The resources that clients of the port are served.

@@ -1,0 +1,83 @@
+package io.leme.launcher.cli;
+
+import io.leme.gateway.config.EncryptionSettings;
+import io.leme.gateway.encryption.EncryptionConfig;
+import io.leme.gateway.encryption.EncryptionConfig.Entry;
+import io.leme.gateway.encryption.EncryptionFile;
+import io.leme.gateway.encryption.GeneratedKeyFile;
+import io.leme.gateway.encryption.LoadedKeys;
+import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.ClusterStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/// The steps of a start that concern encryption at rest.
+final class UpEncryption {
+    private UpEncryption() {}
+
+    /// Gives an empty cluster a key for its Secrets. Has to be called before the store is made, so
+    /// that a start that is killed leaves no store without a key.
+    static void found(UpSettings settings) {
+        if (settings.from().isPresent() || settings.follows()) {
+            return;
+        }
+        EncryptionSettings encryption = settings.encryption();
+        if (LoadedKeys.of(EncryptionFile.read(encryption)).encrypts(EncryptionConfig.KEYS)) {
+            throw new StartupException(
+                    "--encryption-provider-config: " + EncryptionConfig.EXEMPT_KEYS);
+        }
+        boolean isDecided = settings.machine().flags().shared().containsKey("--encrypt-secrets");
+        if (encryption.generated() && !isDecided) {
+            GeneratedKeyFile.createIfAbsent(settings.data().encryption());
+        }
+    }
+
+    /// Refuses to serve Secrets without the generated key that they need. A copy of another cluster
+    /// is served all the same, because its other objects are of use.
+    static void requireKeys(UpSettings settings, ClusterStore store) {
+        if (settings.machine().acceptsOlderKeys()
+                || settings.follows()
+                || Files.exists(settings.data().backupMarker())) {
+            return;
+        }
+        Path file = settings.data().encryption();
+        Predicate<byte[]> unreadable;
+        String remedy;
+        if (settings.encryption().generated() && Files.notExists(file)) {
+            unreadable = EncryptionConfig::isEncrypted;
+            remedy =
+                    "%s is missing. Put it back, or give --encryption-provider-config"
+                            .formatted(file);
+        } else if (!settings.encryption().generated() && Files.exists(file)) {
+            List<String> loaded = keys(settings.encryption()).map(Entry::fingerprint).toList();
+            List<Entry.Key> lacking =
+                    keys(EncryptionSettings.generated(file))
+                            .filter(key -> !loaded.contains(key.fingerprint()))
+                            .toList();
+            unreadable = value -> lacking.stream().anyMatch(key -> key.isNamedBy(value));
+            remedy =
+                    "--encryption-provider-config lacks their key. Add the providers of %s to it"
+                            .formatted(file);
+        } else {
+            return;
+        }
+        if (store.page(settings.gateway().store().prefix() + "/secrets/", "").stream()
+                .anyMatch(secret -> unreadable.test(secret.value().array()))) {
+            throw new StartupException(
+                    "the Secrets in the store are encrypted, and "
+                            + remedy
+                            + ". With --accept-older-keys it serves, but they are unreadable");
+        }
+    }
+
+    private static Stream<Entry.Key> keys(EncryptionSettings settings) {
+        return EncryptionFile.read(settings).rules().stream()
+                .flatMap(rule -> rule.providers().stream())
+                .filter(Entry.Key.class::isInstance)
+                .map(Entry.Key.class::cast);
+    }
+}
