@@ -33,8 +33,9 @@ import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /// Reads settings from a YAML or JSON file (etcd: `--config-file`). Their names are those of the
-/// flags, in any case, except in a few sections. Durations may be integers in nanoseconds, and only
-/// the first document counts, as in etcd.
+/// flags, in any case, except in a few sections. Durations may be integers in nanoseconds, as in
+/// etcd. Unlike there, a text such as `0123` stays as it is typed, and a second document is
+/// refused.
 final class ConfigFile {
     private static final int MOST_BYTES = 1 << 20;
     private static final String CLIENT = "client-transport-security.";
@@ -85,6 +86,7 @@ final class ConfigFile {
     private final FlagValues values;
     private final List<Setting> settings = new ArrayList<>();
     private final Map<String, Integer> lines = new HashMap<>();
+    private final Map<String, String> typed = new HashMap<>();
 
     /// @param name the name in the file, after those of its sections
     /// @param flag the name of its flag, which may not exist
@@ -111,6 +113,11 @@ final class ConfigFile {
             if (nodes.hasNext()) {
                 findLines("", nodes.next());
             }
+            nodes.forEachRemaining(further -> {
+                if (!further.getTag().equals(Tag.NULL)) {
+                    problem("has a second document; merge it into the first");
+                }
+            });
             section("", firstDocument(text));
         } catch (IOException unreadable) {
             problem("cannot be read: " + unreadable);
@@ -146,6 +153,9 @@ final class ConfigFile {
             if (entry.getKeyNode() instanceof ScalarNode key) {
                 String name = section + key.getValue().toLowerCase(Locale.ROOT);
                 lines.put(name, key.getStartMark().getLine() + 1);
+                if (entry.getValueNode() instanceof ScalarNode value) {
+                    typed.put(name, value.getValue());
+                }
                 if (SECTIONS.containsKey(name + ".")) {
                     findLines(name + ".", entry.getValueNode());
                 }
@@ -193,7 +203,14 @@ final class ConfigFile {
                         && values.setting(flag).filter(ConfigFile::takesNanoseconds).isPresent();
         Optional<String> text =
                 Optional.ofNullable(value).map(given -> text(given) + (nanos ? "ns" : ""));
+        if (values.setting(flag).filter(ConfigFile::takesText).isPresent()) {
+            text = text.map(converted -> typed.getOrDefault(section + name, converted));
+        }
         settings.add(new Setting(section + name, flag, text, place(section + name)));
+    }
+
+    private static boolean takesText(FlagSpec flag) {
+        return flag.valueName().matches("NAME.*|TOKEN|TEXT|PASSWORD|DIR|FILE");
     }
 
     /// The durations of the archive are not etcd's, and need a unit.

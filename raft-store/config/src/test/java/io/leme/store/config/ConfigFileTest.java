@@ -127,7 +127,7 @@ class ConfigFileTest {
         for (String text :
                 List.of(
                         "\uFEFFname: é\r\nsnapshot-count: 20_000\r\n",
-                        "---\nName:\té\t# a tab\nsnapshot-count: 2e+04\n---\nname: other\n",
+                        "---\nName:\té\t# a tab\nsnapshot-count: 2e+04\n---\n",
                         "{\n\t\"name\": \"é\",\n\t\"snapshot-count\": \"20000\"\n}",
                         "name: a\nname: é\nsnapshot-count: 0x4e20\ndata-dir: ''\nwal-dir: ~")) {
             assertThat(start(text).member()).as(text).isEqualTo(expected);
@@ -135,6 +135,20 @@ class ConfigFileTest {
         byte[] wide = "name: é\nsnapshot-count: 20000\n".getBytes(StandardCharsets.UTF_16);
         assertThat(start(wide).member()).isEqualTo(expected);
         assertThat(start("name: 2024-01-31").member().name()).isEqualTo("2024-01-31");
+    }
+
+    @Test
+    void aTextStaysAsItIsTyped() throws IOException {
+        for (String name : List.of("no", "0123", "1e3", "1.10")) {
+            assertThat(start("name: " + name).member().name()).isEqualTo(name);
+        }
+    }
+
+    @Test
+    void aSecondDocumentIsRefused() {
+        assertThatExceptionOfType(InvalidSettingsException.class)
+                .isThrownBy(() -> start("name: a\n---\nclient-cert-auth: true"))
+                .withMessageContaining("has a second document");
     }
 
     @Test
