@@ -56,6 +56,9 @@ final class Reflector implements AutoCloseable {
     private final ExponentialBackoff backoff;
     private final Thread thread;
 
+    /// Used once the type is large. There is only one, because it claims the saved index.
+    private final IndexedObjects indexed;
+
     private volatile @Nullable ObjectWatch watch;
     private volatile boolean closed;
 
@@ -82,6 +85,7 @@ final class Reflector implements AutoCloseable {
         this.backoff = new ExponentialBackoff(settings.shortestPause(), settings.longestPause());
         this.type = type;
         this.state = state;
+        this.indexed = largeTypes.open(type, store.indexSource(), backoff);
         this.thread = Thread.ofVirtual().name("cache-" + type.resource()).unstarted(this::run);
     }
 
@@ -169,7 +173,7 @@ final class Reflector implements AutoCloseable {
                 listFailed = false;
                 applyChanges(open);
                 if (hasOutgrownHeap()) {
-                    moveToIndex(newIndex(), state.revision());
+                    moveToIndex(indexed, state.revision());
                 }
             } finally {
                 watch = null;
@@ -192,7 +196,7 @@ final class Reflector implements AutoCloseable {
         keysChanged = false;
         IndexedObjects large = state.indexed();
         if (large == null) {
-            large = newIndex();
+            large = indexed;
             if (!resume(large)) {
                 if (largeTypes.limitBytes(type, 0) >= 0 && fill()) {
                     return store.follow(state.revision());
@@ -203,10 +207,6 @@ final class Reflector implements AutoCloseable {
             moveToIndex(large, store.currentRevision());
         }
         return large.source().follow(state.revision());
-    }
-
-    private IndexedObjects newIndex() {
-        return largeTypes.open(type, store.indexSource(), backoff);
     }
 
     /// Continues a saved index, unless the type has become so small that it fits the heap well.

@@ -5,7 +5,11 @@ import static io.leme.gateway.storage.StorageSamples.selection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.file.DurableFiles;
+import io.leme.gateway.cache.rocksdb.IndexDatabase;
+import io.leme.gateway.cache.rocksdb.IndexFolder;
 import io.leme.gateway.storage.ListQuery;
+import io.leme.gateway.storage.ObjectReference;
+import io.leme.gateway.storage.OnUnreadable;
 import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.keyed.StorageFailure;
@@ -13,11 +17,16 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -204,6 +213,95 @@ class SavedIndexTest {
         }
 
         assertThat(all).contains("n1/p10").doesNotContain("application-", "machine-");
+    }
+
+    @Test
+    void aKindThatIsDefinedAgainKeepsItsIndexWhenTheOldOneIsDeleted() {
+        restart();
+        pods.stores.close(LargePods.TYPE);
+        pods.cache =
+                pods.stores.open(LargePods.TYPE.withFieldLabels(() -> List.of("spec.nodeName")));
+        pods.awaitIndex();
+
+        IntStream.range(0, 3).forEach(_ -> pods.stores.sweep());
+        pods.put("n2/new", "\"app\":\"application-3\"", "", "");
+
+        pods.assertSelectorsAreRight();
+        pods.close();
+        restart();
+        assertThat(pods.scanned).hasValue(0);
+    }
+
+    @Test
+    void theOldCacheOfAKindThatIsDefinedAgainKeepsItsIndexUntilItStops() {
+        restart();
+        pods.stores.close(LargePods.TYPE);
+        var _ = pods.stores.open(LargePods.TYPE.withFieldLabels(List::of));
+        pods.awaitIndex();
+
+        pods.assertSelectorsAreRight();
+    }
+
+    @Test
+    void aValueThatLosesItsKeyWithoutAChangeIsFoundOutAndHeals() {
+        pods.put("n0/owned", "", "", "uid");
+        restart();
+        pods.close();
+        byte[] value = pods.keys.read("/registry/pods/n0/owned").first().orElseThrow().value();
+        pods.put("n0/last", "", "", "");
+        pods.start(folder);
+        pods.awaitIndex();
+        long bytes = pods.cache.bytesIn("n0", LargePods.NEWEST);
+        value[0] ^= 1;
+        var dependents =
+                ListQuery.mostRecent(
+                        SelectionPredicate.namespace("n0")
+                                .with(ObjectReference.owner("uid"))
+                                .with(OnUnreadable.SKIP));
+
+        assertThat(pods.cache.list(dependents).items()).isEmpty();
+        assertThat(pods.stores.hasUnreadable("n0")).isTrue();
+        assertThat(pods.cache.bytesIn("n0", LargePods.NEWEST)).isEqualTo(bytes);
+
+        value[0] ^= 1;
+        pods.stores.retryUnreadable();
+        eventually(() -> pods.scanned.get() >= PODS && !pods.stores.hasUnreadable("n0"));
+        assertThat(pods.cache.list(dependents).items()).hasSize(1);
+    }
+
+    @Test
+    void oneOfVersion1IsBuiltAgain() {
+        byte[] prefix = LargePods.TYPE.keyPrefix().getBytes(StandardCharsets.UTF_8);
+        byte[] old = ByteBuffer.allocate(9 + prefix.length).putLong(-1).put(9, prefix).array();
+        byte[] end = Arrays.copyOf(old, old.length + 1);
+        end[old.length] = 1;
+        try (var saved = new IndexFolder(Optional.of(folder))) {
+            IndexDatabase database = saved.database();
+            byte[] key = database.scan(end, cursor -> Objects.requireNonNull(cursor.seek(old)));
+            byte[] header = Objects.requireNonNull(database.get(key));
+            ByteBuffer.wrap(header).putInt(Long.BYTES, 1);
+            database.write(batch -> {
+                batch.delete(key, null);
+                batch.put(old, header);
+            });
+        }
+
+        assertIsBuiltAgain();
+
+        pods.close();
+        try (var saved = new IndexFolder(Optional.of(folder))) {
+            assertThat(saved.database().get(old)).isNull();
+        }
+    }
+
+    /// A power cut can leave a newer log on the disk, and an older one without its end.
+    @Test
+    void eachWriteAheadLogIsLinkedToTheOneBefore() throws IOException {
+        assertThat(files())
+                .filteredOn(each -> each.getFileName().toString().startsWith("OPTIONS-"))
+                .isNotEmpty()
+                .allSatisfy(
+                        each -> assertThat(each).content().contains("track_and_verify_wals=true"));
     }
 
     private boolean isServed(SelectionPredicate selection) {

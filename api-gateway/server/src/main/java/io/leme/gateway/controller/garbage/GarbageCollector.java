@@ -8,7 +8,6 @@ import io.leme.gateway.storage.ListQuery;
 import io.leme.gateway.storage.ObjectPage;
 import io.leme.gateway.storage.ObjectReference;
 import io.leme.gateway.storage.OnUnreadable;
-import io.leme.gateway.storage.ReadVersion;
 import io.leme.gateway.storage.SelectionPredicate;
 import io.leme.gateway.storage.WatchSignal;
 import io.leme.machinery.codec.ApiObject;
@@ -332,11 +331,10 @@ public final class GarbageCollector implements AutoCloseable {
         if (before == null || before.policy() != owner.policy()) {
             searchDependents(owner);
         }
-        Predicate<OwnerGraphNode> blocks = each -> each.blocks(owner);
         // The unreadable values are asked for twice, because one may have appeared meanwhile.
-        if (client.hasDependent(owner, GarbageCollectorClient.CACHED, blocks)
+        if (client.hasCachedDependent(owner, each -> each.blocks(owner))
                 || waitsForUnreadable(owner)
-                || client.hasDependent(owner, new ReadVersion.MostRecent(), blocks)
+                || client.isBlocked(owner)
                 || (owner.isOrphaning() && waitsForUnreadable(owner))) {
             return false;
         }
@@ -393,11 +391,10 @@ public final class GarbageCollector implements AutoCloseable {
 
     /// Passes a deletion in the foreground on to an object's own dependents.
     private boolean deleteAwaited(OwnerGraphNode node) {
-        if (!client.hasDependent(node, GarbageCollectorClient.CACHED, _ -> true)) {
+        if (!client.hasCachedDependent(node, _ -> true)) {
             return client.delete(node, node.policy());
         }
-        if (client.hasDependent(
-                node, GarbageCollectorClient.CACHED, OwnerGraphNode::isForegroundDeleting)) {
+        if (client.hasCachedDependent(node, OwnerGraphNode::isForegroundDeleting)) {
             // The objects may own each other in a cycle, in which each would wait for the next.
             client.unblockOwners(node);
         }

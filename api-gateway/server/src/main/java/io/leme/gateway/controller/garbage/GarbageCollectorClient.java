@@ -82,30 +82,41 @@ final class GarbageCollectorClient {
         }
     }
 
-    /// Whether an object has a dependent that meets a condition.
-    ///
-    /// @param version [ReadVersion.MostRecent] for evidence, else [#CACHED]
-    boolean hasDependent(
-            OwnerGraphNode owner, ReadVersion version, Predicate<OwnerGraphNode> condition) {
-        ObjectReference reference = ObjectReference.owner(owner.uid());
+    /// Whether the caches know a dependent of an object that meets a condition.
+    boolean hasCachedDependent(OwnerGraphNode owner, Predicate<OwnerGraphNode> condition) {
+        SelectionPredicate dependents = dependentsOf(owner).with(OnUnreadable.SKIP);
+        return collected(owner)
+                .filter(each -> each.stored().mayHave(ObjectReference.owner(owner.uid())))
+                .anyMatch(resource ->
+                        resource.stored().listInPages(dependents, CACHED).stream()
+                                .map(each -> OwnerGraphNode.of(resource, each))
+                                .anyMatch(condition));
+    }
+
+    /// Whether the store has an object that an owner has to wait for. Any value that can't be read
+    /// holds up one that orphans, whatever a cache or an index knows of that value.
+    boolean isBlocked(OwnerGraphNode owner) {
         SelectionPredicate dependents =
-                SelectionPredicate.namespace(owner.name().namespace())
-                        .with(reference)
-                        .with(OnUnreadable.SKIP);
-        Predicate<Resource> hasOne =
+                dependentsOf(owner)
+                        .with(owner.isOrphaning() ? OnUnreadable.REPORT : OnUnreadable.SKIP);
+        Predicate<Resource> blocks =
                 resource ->
-                        resource.stored().listInPages(dependents, version).stream()
-                                .anyMatch(
-                                        each -> condition.test(OwnerGraphNode.of(resource, each)));
-        if (version.equals(CACHED)) {
-            return collected(owner)
-                    .filter(each -> each.stored().mayHave(reference))
-                    .anyMatch(hasOne);
-        }
+                        resource
+                                .stored()
+                                .listInPages(dependents, new ReadVersion.MostRecent())
+                                .stream()
+                                .anyMatch(each ->
+                                        each.readError() != null
+                                                || OwnerGraphNode.of(resource, each).blocks(owner));
         var found = new AtomicBoolean();
         ParallelRequests.send(
-                dependentResources(owner), each -> found.compareAndSet(false, hasOne.test(each)));
+                dependentResources(owner), each -> found.compareAndSet(false, blocks.test(each)));
         return found.get();
+    }
+
+    private static SelectionPredicate dependentsOf(OwnerGraphNode owner) {
+        return SelectionPredicate.namespace(owner.name().namespace())
+                .with(ObjectReference.owner(owner.uid()));
     }
 
     /// The cached state of an object; empty if it is gone or can't be read.

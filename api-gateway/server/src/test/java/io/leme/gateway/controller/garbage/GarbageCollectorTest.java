@@ -109,6 +109,24 @@ class GarbageCollectorTest {
     }
 
     @Test
+    void anUnreadableValueBlocksAnOrphaningOwnerWithoutAnyCache() {
+        new SystemObjectsBootstrap(catalog).run();
+        create(SECRETS, "Secret", "kept", create(CONFIG_MAPS, "ConfigMap", "owner", ""));
+        KeySpace.Entry readable = keys.read("/registry/secrets/default/kept").entries().getFirst();
+        keys.put(readable.key(), new byte[] {1}, readable.modRevision());
+        delete("owner", PropagationPolicy.ORPHAN);
+        var maps = catalog.find(CONFIG_MAPS).orElseThrow();
+        var owner = OwnerGraphNode.of(maps, maps.get(new NamespacedName("default", "owner"), ""));
+        var client = new GarbageCollectorClient(_ -> _ -> false);
+        var _ = client.setCatalog(catalog);
+
+        assertThat(client.isBlocked(owner)).isTrue();
+
+        keys.deleteAll(readable.key());
+        assertThat(client.isBlocked(owner)).isFalse();
+    }
+
+    @Test
     void nobodyIsOwnedFromAnotherNamespace() {
         new SystemObjectsBootstrap(catalog).run();
         String owner = create(CONFIG_MAPS, "ConfigMap", "owner", "");

@@ -14,8 +14,9 @@ import java.util.Optional;
 record IndexHeader(IndexKeys keys, byte[] sealedSeed, List<String> fields) {
     static final int SEED_BYTES = 32;
 
-    /// An index of another version is built again. The id stays in front in all versions.
-    private static final int VERSION = 1;
+    /// An index of another version is built again. The id stays in front in all versions. Version 1
+    /// had the same content, but could lack changes after a power cut.
+    private static final int VERSION = 2;
 
     /// The key under which the seed is encrypted. No object has it.
     static String seedKey(StoredType type) {

@@ -64,7 +64,7 @@ public final class IndexKeeper implements AutoCloseable {
             ExponentialBackoff backoff,
             CountDownLatch started) {
         this.started = started;
-        this.saved = new SavedIndexes(folder, type, source);
+        this.saved = new SavedIndexes(folder, type, source, new Object());
         this.backoff = backoff;
     }
 

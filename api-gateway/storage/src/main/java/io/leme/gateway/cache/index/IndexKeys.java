@@ -33,9 +33,15 @@ record IndexKeys(long id) {
         MARKS
     }
 
-    /// The key of the [IndexHeader] of a type.
-    static byte[] header(StoredType type) {
-        return new IndexKeys(-1).of(Table.PROGRESS, type.keyPrefix());
+    /// The key of the [IndexHeader] of this index.
+    byte[] header(StoredType type) {
+        return headers(type, "\0" + id);
+    }
+
+    /// A key among the headers of a type, which are from the suffix `""` to `"\1"`. Version 1 had
+    /// one header for each type, without a suffix.
+    static byte[] headers(StoredType type, String suffix) {
+        return new IndexKeys(-1).of(Table.PROGRESS, type.keyPrefix() + suffix);
     }
 
     byte[] of(Table table, String text) {

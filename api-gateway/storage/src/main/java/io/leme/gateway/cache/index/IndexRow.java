@@ -3,6 +3,7 @@ package io.leme.gateway.cache.index;
 import io.leme.machinery.codec.ApiObject;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// What an index knows of one object, or the mark of a deleted one.
@@ -63,6 +64,12 @@ record IndexRow(long version, int bytes, long termsRevision, long[] terms) {
 
     boolean has(long term) {
         return Arrays.binarySearch(terms, term) >= 0;
+    }
+
+    IndexRow with(long term) {
+        long[] more =
+                LongStream.concat(Arrays.stream(terms), LongStream.of(term)).sorted().toArray();
+        return new IndexRow(version, bytes, termsRevision, more);
     }
 
     /// This row as the successor of another one.

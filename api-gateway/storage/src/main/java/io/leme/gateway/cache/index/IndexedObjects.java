@@ -185,16 +185,11 @@ public final class IndexedObjects {
     /// @param start first path, relative to the namespace of the selection
     /// @throws ApiException Expired if the revision is compacted
     public Optional<ObjectPage> list(ListQuery query, long revision, String start) {
-        return keeper.askAt(
-                revision,
-                index ->
-                        page(
-                                query,
-                                revision,
-                                new IndexSearch(index, type, query.selection(), revision, start)));
+        return keeper.askAt(revision, index -> page(index, query, revision, start));
     }
 
-    private ObjectPage page(ListQuery query, long revision, IndexSearch search) {
+    private ObjectPage page(TypeIndex index, ListQuery query, long revision, String start) {
+        var search = new IndexSearch(index, type, query.selection(), revision, start);
         var page = new PageContent(type, query);
         int scopeLength =
                 query.selection().namespace().isEmpty()
@@ -206,7 +201,12 @@ public final class IndexedObjects {
             if (candidates.isEmpty()) {
                 return page.last(revision);
             }
-            read(candidates, revision).forEach(page::offer);
+            for (ApiObject each : read(candidates, revision)) {
+                if (each.readError() != null) {
+                    index.noteUnreadable(each);
+                }
+                page.offer(each);
+            }
             if (page.isFull()) {
                 return search.next(1, 1).isEmpty()
                         ? page.last(revision)

@@ -11,6 +11,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +19,16 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Creates, finds and deletes the index of one type in the database.
+/// Creates, finds and deletes the indexes of one cache in the database.
+///
+/// A kind that is defined again has two caches for a while, with the same prefix of keys. So each
+/// index has its own header, and a cache touches only those that it has claimed.
 ///
 /// Threads: one at a time. Methods may throw [IndexFailure], and what the store or a key service
 /// throws.
-record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
+///
+/// @param owner stands for the cache
+record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source, Object owner) {
     private static final Logger LOG = LoggerFactory.getLogger(SavedIndexes.class);
     private static final String OTHER_HISTORY = "the store has another history";
 
@@ -32,6 +38,14 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
     /// One timeout may be due to an election. After two, the old revision is slow to read, and more
     /// attempts would only add load.
     private static final int CHECKS = 2;
+
+    /// A header and its key.
+    @SuppressWarnings("ArrayRecordComponent") // Nobody compares them.
+    private record Saved(byte[] key, byte[] header) {
+        IndexKeys keys() {
+            return IndexHeader.keysOf(header);
+        }
+    }
 
     /// Replaces the saved index by an empty one.
     TypeIndex create() {
@@ -45,20 +59,40 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
                         type.fieldLabels().get());
         delete();
         IndexDatabase database = folder.database();
-        database.write(batch -> batch.put(IndexKeys.header(type), header.encode()));
+        boolean _ = database.claim(header.keys().id(), owner);
+        database.write(batch -> batch.put(header.keys().header(type), header.encode()));
         return new TypeIndex(database, header.keys(), new IndexTerms(seed, type, header.fields()));
     }
 
     void delete() {
         IndexDatabase database = folder.database();
-        byte[] header = database.get(IndexKeys.header(type));
-        if (header != null) {
-            IndexKeys keys = IndexHeader.keysOf(header);
-            database.write(batch -> {
-                batch.delete(IndexKeys.header(type), null);
-                batch.delete(keys.of(Table.PROGRESS, ""), keys.endOf(Table.MARKS));
-            });
-        }
+        claimAll(database).forEach(each -> delete(database, each));
+    }
+
+    private static void delete(IndexDatabase database, Saved saved) {
+        IndexKeys keys = saved.keys();
+        database.write(batch -> {
+            batch.delete(saved.key, null);
+            batch.delete(keys.of(Table.PROGRESS, ""), keys.endOf(Table.MARKS));
+        });
+        database.release(keys.id());
+    }
+
+    /// The indexes of this cache, and those of the type that an earlier gateway has left.
+    private List<Saved> claimAll(IndexDatabase database) {
+        return database.scan(
+                IndexKeys.headers(type, "\1"),
+                cursor -> {
+                    List<Saved> claimed = new ArrayList<>();
+                    byte[] key = cursor.seek(IndexKeys.headers(type, ""));
+                    for (; key != null; key = cursor.next()) {
+                        var saved = new Saved(key, cursor.value());
+                        if (database.claim(saved.keys().id(), owner)) {
+                            claimed.add(saved);
+                        }
+                    }
+                    return claimed;
+                });
     }
 
     /// The index that an earlier gateway has left, if it can be continued. Else it is deleted.
@@ -69,12 +103,13 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
             return Optional.empty();
         }
         IndexDatabase database = folder.database();
-        byte[] saved = database.get(IndexKeys.header(type));
-        if (saved == null) {
+        List<Saved> saved = claimAll(database);
+        if (saved.isEmpty()) {
             return Optional.empty();
         }
+        saved.stream().skip(1).forEach(each -> delete(database, each));
         Optional<TypeIndex> index =
-                IndexHeader.decode(saved)
+                IndexHeader.decode(saved.getFirst().header)
                         .flatMap(header ->
                                 unseal(database, header)
                                         .map(seed -> new IndexTerms(seed, type, header.fields()))
@@ -147,7 +182,7 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
     ///
     /// @return false if the index has to be built again
     boolean reseal(TypeIndex index) {
-        return Optional.ofNullable(index.database.get(IndexKeys.header(type)))
+        return Optional.ofNullable(index.database.get(index.keys.header(type)))
                 .flatMap(IndexHeader::decode)
                 .flatMap(header -> unseal(index.database, header))
                 .isPresent();
@@ -167,7 +202,7 @@ record SavedIndexes(IndexFolder folder, StoredType type, IndexSource source) {
         }
         if (seed.stale()) {
             var sealed = new IndexHeader(header.keys(), seal(seed.value()), header.fields());
-            database.write(batch -> batch.put(IndexKeys.header(type), sealed.encode()));
+            database.write(batch -> batch.put(header.keys().header(type), sealed.encode()));
         }
         return Optional.of(seed.value());
     }

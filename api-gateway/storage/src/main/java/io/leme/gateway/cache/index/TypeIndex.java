@@ -131,6 +131,16 @@ final class TypeIndex {
         progress.complete = progress.remaining == 0;
     }
 
+    /// Notes that a version which was indexed can't be read any more, as after the removal of its
+    /// key. Its row keeps the size and the terms, which are still true.
+    synchronized void noteUnreadable(ApiObject placeholder) {
+        IndexRow row = row(placeholder.name().path());
+        if (row.version() == placeholder.resourceVersion() && !row.has(unreadableTerm)) {
+            var entry = new Entry(placeholder.name(), row.with(unreadableTerm));
+            write(batch -> replace(row, entry, progress.revision, batch::put));
+        }
+    }
+
     private Set<String> pathsAhead(IndexDatabase.Cursor rows) {
         Set<String> paths = new HashSet<>();
         for (byte[] key = rows.seek(keys.of(Table.ROWS, progress.position));

@@ -9,7 +9,8 @@
 /// Invariants: the index only names candidates. They are read at the revision of the list, and the
 /// selection is tested on them. For any revision from
 /// [io.leme.gateway.cache.index.TypeIndex#oldest] to that of the cache, the candidates include
-/// every object that matches. The index can be lost at any time, and watches do not depend on it.
+/// every object that matches. The index can be lost at any time, and watches do not depend on it. A
+/// value can become unreadable without a change; the index learns that when a list reads it.
 ///
 /// A new index follows the changes from its first moment, while a scan adds the objects that have
 /// not changed. The scan reads each chunk at the newest revision, and the index answers only for

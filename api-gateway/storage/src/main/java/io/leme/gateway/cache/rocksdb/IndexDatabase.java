@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -14,8 +18,10 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompactionStyle;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Env;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
@@ -52,6 +58,7 @@ public final class IndexDatabase implements AutoCloseable {
 
     private final Deque<AbstractNativeReference> resources = new ArrayDeque<>();
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    private final Map<Long, Object> owners = new ConcurrentHashMap<>();
     private final RocksDB rocks;
     private final WriteOptions unsynced;
     private volatile @Nullable IndexFailure failure;
@@ -154,7 +161,12 @@ public final class IndexDatabase implements AutoCloseable {
                         .setIndexType(IndexType.kTwoLevelIndexSearch)
                         .setPartitionFilters(true)
                         .setCacheIndexAndFilterBlocks(true);
-        return own(new Options())
+        // No log is synced, so after a power cut an older one can lack its end while a newer one is
+        // there. With this option, which Java has no method for, RocksDB notices the gap.
+        var linkedLogs = new Properties();
+        linkedLogs.setProperty("track_and_verify_wals", "true");
+        DBOptions general = Objects.requireNonNull(DBOptions.getDBOptionsFromProps(linkedLogs));
+        return own(new Options(own(general), own(new ColumnFamilyOptions())))
                 .setCreateIfMissing(true)
                 .setTableFormatConfig(tables)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
@@ -176,6 +188,19 @@ public final class IndexDatabase implements AutoCloseable {
     private <T extends AbstractNativeReference> T own(T resource) {
         resources.addFirst(resource);
         return resource;
+    }
+
+    /// Gives the index with an ID to the first who asks for it. Nobody else may continue or delete
+    /// it.
+    ///
+    /// @return whether it is this owner's
+    public boolean claim(long id, Object owner) {
+        return owners.computeIfAbsent(id, _ -> owner).equals(owner);
+    }
+
+    /// Forgets the owner of a deleted index.
+    public void release(long id) {
+        owners.remove(id);
     }
 
     public byte @Nullable [] get(byte[] key) {
