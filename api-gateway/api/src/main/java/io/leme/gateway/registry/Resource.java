@@ -191,7 +191,7 @@ public interface Resource {
 
     /// Deletes the selected objects one by one.
     ///
-    /// @return the objects as they were listed
+    /// @return the objects as they were listed, in a lazy list
     default ResourceList deleteCollection(
             RequestContext context,
             String namespace,

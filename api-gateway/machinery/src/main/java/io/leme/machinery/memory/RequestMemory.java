@@ -35,6 +35,11 @@ public final class RequestMemory {
         current().ifPresent(reservation -> reservation.requireWorkspace(bytes));
     }
 
+    /// Runs a step that keeps nothing of what it is charged for, so that steps don't add up.
+    public static <T> T temporarily(Supplier<T> step) {
+        return CURRENT.isBound() ? CURRENT.get().temporarily(step) : step.get();
+    }
+
     /// Runs the work of a request on a large text on a platform thread, because virtual threads are
     /// not preempted: two such requests would stop all others on two processors. The charges for
     /// their texts limit the number of these threads.

@@ -151,6 +151,10 @@ public final class RequestPool {
         dispatch();
     }
 
+    synchronized long bytesOf(Reservation reservation) {
+        return reservation.bytes;
+    }
+
     synchronized void assign(Reservation reservation, String user) {
         long bytes = reservation.bytes;
         add(reservation, -bytes);

@@ -56,6 +56,18 @@ public final class Reservation implements AutoCloseable {
         }
     }
 
+    /// Runs work that keeps nothing of what it is charged for, and takes those charges back.
+    <T> T temporarily(Supplier<T> work) {
+        long held = pool.bytesOf(this);
+        long workspace = workspaceBytes;
+        try {
+            return work.get();
+        } finally {
+            pool.settle(this, held);
+            workspaceBytes = workspace;
+        }
+    }
+
     /// Replaces all charges by what the request still holds. Never waits or fails.
     public void settle(long held) {
         workspaceBytes = 0;

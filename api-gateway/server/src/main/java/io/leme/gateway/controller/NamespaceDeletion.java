@@ -10,7 +10,6 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
@@ -116,10 +115,14 @@ record NamespaceDeletion(
         }
     }
 
+    /// What a batch keeps of an object, because whole ones need not fit the heap.
+    private record Listed(NamespacedName name, String uid) {}
+
     /// @return whether there was any object
-    private boolean forEachBatch(Iterable<ApiObject> objects, Consumer<List<ApiObject>> deletion) {
-        Iterator<List<ApiObject>> batches =
+    private boolean forEachBatch(Iterable<ApiObject> objects, Consumer<List<Listed>> deletion) {
+        Iterator<List<Listed>> batches =
                 StreamSupport.stream(objects.spliterator(), false)
+                        .map(each -> new Listed(each.name(), each.meta().uid()))
                         .gather(Gatherers.windowFixed(BATCH_OBJECTS))
                         .iterator();
         if (!batches.hasNext()) {
@@ -143,17 +146,16 @@ record NamespaceDeletion(
         steps.finish();
     }
 
-    private void delete(Resource resource, ApiObject object) {
-        ObjectMeta meta = object.meta();
+    private void delete(Resource resource, Listed object) {
         var same =
                 new ApiDeleteOptions(
                         false,
-                        meta.uid(),
+                        object.uid(),
                         "",
                         Optional.empty(),
                         Optional.of(PropagationPolicy.BACKGROUND));
         try {
-            resource.delete(CONTROLLER, new NamespacedName(name(), meta.name()), same);
+            resource.delete(CONTROLLER, object.name(), same);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
         }

@@ -19,6 +19,7 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.IndependentSteps;
 import io.leme.machinery.workqueue.ParallelRequests;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +40,13 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
 
     private static final Duration PAUSE_AFTER_WATCH = Duration.ofMillis(100);
     private static final int BATCH_OBJECTS = 5000;
+
+    /// Larger objects are deleted one at a time, because the work on each takes several times its
+    /// size.
+    private static final int PARALLEL_BYTES = 64 * 1024;
+
+    /// What a batch keeps of an object, because whole ones need not fit the heap.
+    private record Listed(NamespacedName name, String uid, int bytes) {}
 
     /// Returns when no object is left, or when the definition is gone.
     ///
@@ -64,7 +72,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     /// @return some of those that wait for finalizers
     private Set<NamespacedName> delete(Iterable<ApiObject> listed) {
         Set<NamespacedName> waiting = ConcurrentHashMap.newKeySet();
-        Consumer<ApiObject> deletion =
+        Consumer<Listed> deletion =
                 each -> {
                     if (remains(each) && waiting.size() < BATCH_OBJECTS) {
                         waiting.add(each.name());
@@ -72,8 +80,16 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
                 };
         var steps = new IndependentSteps();
         StreamSupport.stream(listed.spliterator(), false)
+                .map(each -> new Listed(each.name(), each.meta().uid(), each.jsonLength()))
                 .gather(Gatherers.windowFixed(BATCH_OBJECTS))
-                .forEach(batch -> steps.run(() -> ParallelRequests.send(batch, deletion)));
+                .forEach(batch -> {
+                    List<Listed> small =
+                            batch.stream().filter(each -> each.bytes <= PARALLEL_BYTES).toList();
+                    steps.run(() -> ParallelRequests.send(small, deletion));
+                    batch.stream()
+                            .filter(each -> each.bytes > PARALLEL_BYTES)
+                            .forEach(each -> steps.run(() -> deletion.accept(each)));
+                });
         steps.finish();
         return waiting;
     }
@@ -81,7 +97,7 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     /// Deletes an object.
     ///
     /// @return whether it waits for finalizers
-    private boolean remains(ApiObject object) {
+    private boolean remains(Listed object) {
         try {
             return objects.delete(CONTEXT, object.name(), only(object))
                     instanceof DeleteOutcome.LastState;
@@ -92,9 +108,8 @@ record CustomResourceDeletion(Resource objects, BooleanSupplier present) {
     }
 
     /// The uid is a precondition, because the name may belong to an object of a newer definition.
-    private static ApiDeleteOptions only(ApiObject object) {
-        return new ApiDeleteOptions(
-                false, object.meta().uid(), "", Optional.empty(), Optional.empty());
+    private static ApiDeleteOptions only(Listed object) {
+        return new ApiDeleteOptions(false, object.uid(), "", Optional.empty(), Optional.empty());
     }
 
     private void awaitRemoval(Set<NamespacedName> waiting, long after) throws InterruptedException {

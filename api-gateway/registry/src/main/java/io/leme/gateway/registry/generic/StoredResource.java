@@ -21,6 +21,7 @@ import io.leme.gateway.storage.WriteAuthor;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.ObjectDecoder;
 import io.leme.machinery.codec.patch.ObjectPatch;
+import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.ObjectMeta;
@@ -361,10 +362,13 @@ public final class StoredResource implements Resource {
                     to -> to.deleteCollection(context.audited(), namespace, selection, options));
         }
         options.requireValidForCollection();
-        ResourceList listed = list(namespace, selection);
-        for (ApiObject object : listed.items()) {
+        // The response reads the later pages again, at the revision of the first.
+        ResourceList listed = listLazily(namespace, selection);
+        for (ApiObject object : listed.all()) {
             try {
-                deletion.delete(context, object.name(), options);
+                var _ =
+                        RequestMemory.temporarily(
+                                () -> deletion.delete(context, object.name(), options));
             } catch (ApiException failure) {
                 failure.throwUnless(StatusReason.NOT_FOUND);
             }

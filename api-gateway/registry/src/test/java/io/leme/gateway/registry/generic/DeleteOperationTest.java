@@ -10,6 +10,9 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceList;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.patch.PatchType;
+import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.PropagationPolicy;
@@ -193,6 +196,23 @@ class DeleteOperationTest extends EngineFixture {
                 ApiDeleteOptions.DEFAULT);
 
         assertThat(names(configMaps.list("default", ListOptions.ALL))).containsExactly("c");
+    }
+
+    @Test
+    void aCollectionMayBeLargerThanTheMemoryOfARequest() {
+        String data = "'data':{'k':'" + "x".repeat(500_000) + "'}";
+        for (int i = 0; i < 100; i++) {
+            create(configMaps, "{'metadata':{'name':'m" + i + "'}," + data + "}");
+        }
+
+        try (Reservation request =
+                new MemoryBudget(100 << 20, System::nanoTime).requests().open(() -> {})) {
+            ResourceList deleted =
+                    RequestMemory.with(request, () -> deleteCollection(ApiDeleteOptions.DEFAULT));
+
+            assertThat(deleted.all()).hasSize(100);
+        }
+        assertThat(configMaps.list("default", ListOptions.ALL).items()).isEmpty();
     }
 
     private ResourceList deleteCollection(ApiDeleteOptions options) {
