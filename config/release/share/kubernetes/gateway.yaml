@@ -70,6 +70,7 @@ spec:
           image: leme:0.5.0-SNAPSHOT
           args:
             - gateway
+            # Add --allow-privileged if nodes join, because kube-proxy and network plugins need it.
             - --bind-address=0.0.0.0
             - --advertise-address=$(POD_IP)
             - --etcd-servers=https://leme-store-0.leme-store-members:2379,https://leme-store-1.leme-store-members:2379,https://leme-store-2.leme-store-members:2379

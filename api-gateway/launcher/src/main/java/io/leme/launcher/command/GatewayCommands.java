@@ -133,6 +133,7 @@ public final class GatewayCommands {
             --token-ttl DURATION = 24h  Lifetime of the token in the printed command.
             --disable-force-detach-on-timeout  Leave a mounted volume on a failed node until the
                 node has the taint node.kubernetes.io/out-of-service.
+            --allow-privileged = true  Allow privileged containers, which kube-proxy needs.
             # Simulation (all but --simulation-api require --nodes)
             * --nodes N  Also run controllers, a scheduler and N simulated nodes.
             --pod-start-delay DURATION = 0s  Time that the containers of a pod take to start.
@@ -241,7 +242,7 @@ public final class GatewayCommands {
             --enable-admission-plugins NAMES  Plugins to enable in addition to the default ones.
             --disable-admission-plugins NAMES  Plugins to disable.
             --admission-control-config-file FILE  AdmissionConfiguration with plugin settings.
-            --allow-privileged = true  Allow privileged containers.
+            --allow-privileged  Allow privileged containers.
             --default-not-ready-toleration-seconds SECONDS = 300
                 How long pods tolerate a node that is not ready, unless they set a toleration.
             --default-unreachable-toleration-seconds SECONDS = 300

@@ -40,6 +40,26 @@ class PrivilegedContainersTest {
     }
 
     @Test
+    void aStoredPrivilegedContainerMayStayButNoOtherMayJoinIt() {
+        String plain = "{'spec':{'template':{'spec':" + SPEC.formatted(false) + "}}}";
+        String stored = plain.replace("false", "true");
+        String scaled = stored.replace("{'template'", "{'replicas':0,'template'");
+        String more =
+                stored.replace(
+                        "{'name':'a'}", "{'name':'a','securityContext':{'privileged':true}}");
+
+        assertThatCode(() -> update(stored, scaled)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> update(plain, stored)).hasMessageContaining("containers[1]");
+        assertThatThrownBy(() -> update(stored, more))
+                .hasMessageContaining("containers[0]")
+                .hasMessageNotContaining("containers[1]");
+    }
+
+    private static void update(String before, String after) {
+        validate(AdmissionRequests.update("replicationcontrollers", before, after));
+    }
+
+    @Test
     void othersAreAllowed() {
         String pod = "{'spec':" + SPEC.formatted(false) + "}";
 
