@@ -36,7 +36,9 @@ class ReleasedFlagsTest {
 
     @Test
     void declaredDefaultsAreThoseOfTheServer() {
-        CommandLine line = GatewaySettings.commandLine(List.of("--endpoints=http://a:1"));
+        CommandLine line =
+                GatewaySettings.commandLine(
+                        List.of("--endpoints=http://a:1", "--allow-privileged"));
         GatewaySettings settings = GatewaySettings.of(line);
         assertThat(settings.api().services()).isEqualTo(ServiceSettings.STANDARD);
         assertThat(settings.api().admission()).isEqualTo(AdmissionSettings.STANDARD);

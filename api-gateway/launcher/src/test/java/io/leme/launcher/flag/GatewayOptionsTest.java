@@ -333,6 +333,14 @@ class GatewayOptionsTest {
     }
 
     @Test
+    void privilegedContainersNeedTheirFlagExceptInUp() {
+        assertThat(gateway(STORE).api().admission().privilegedPods()).isFalse();
+        assertThat(ParsedFlags.up().api().admission().privilegedPods()).isTrue();
+        assertThat(ParsedFlags.up("--allow-privileged=false").api().admission().privilegedPods())
+                .isFalse();
+    }
+
+    @Test
     void rulesMayBeTenSecondsOldUnlessTheFlagSaysOtherwise() {
         assertThat(gateway(STORE).api().maxRuleAge()).hasSeconds(10);
         assertThat(gateway(STORE, "--max-rule-age=0s").api().maxRuleAge()).isZero();
