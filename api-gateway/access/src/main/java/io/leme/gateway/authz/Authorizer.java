@@ -5,6 +5,7 @@ import java.util.List;
 
 /// Decides whether a user may perform an action. Implementations are thread-safe.
 public interface Authorizer {
+    /// @throws io.leme.machinery.meta.status.ApiException see [Undecided]
     Decision decide(User user, Action action);
 
     /// The rules that apply to a user in a namespace, including those for all namespaces.

@@ -19,6 +19,7 @@ import io.leme.gateway.cel.library.AuthorizerFunctions;
 import io.leme.gateway.cel.library.EvaluationErrorText;
 import io.leme.gateway.cel.library.FunctionLibrary;
 import io.leme.gateway.cel.schema.CelValueToJson;
+import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -146,6 +147,12 @@ public final class RequestExpressions implements AdmissionExpressions {
             try {
                 return program.trace(variables, cost);
             } catch (CelEvaluationException failure) {
+                // An authorizer that can't answer now is no matter for the failure policy.
+                for (Throwable each = failure; each != null; each = each.getCause()) {
+                    if (each instanceof ApiException cause) {
+                        cause.throwIfBusy();
+                    }
+                }
                 throw new EvaluationException(EvaluationErrorText.of(failure));
             } catch (CostExceededException exceeded) {
                 throw new EvaluationException(String.valueOf(exceeded.getMessage()));

@@ -2,6 +2,7 @@ package io.leme.gateway.admission;
 
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
@@ -53,7 +54,8 @@ public final class AdmissionGate implements AdmissionPlugin {
             return;
         }
         if (!awaitOpen()) {
-            throw request.forbidden("not yet ready to handle request");
+            // kube-apiserver answers 403, which clients take for final.
+            throw ApiErrors.tooManyRequests("admission is not yet ready to handle requests", 1);
         }
     }
 

@@ -11,6 +11,7 @@ import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.option.ApiDeleteOptions;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,7 +61,9 @@ class AdmissionGateTest extends AdmissionFixture {
 
         requests.forEach(each ->
                 assertThatThrownBy(each::run)
-                        .hasMessageEndingWith("is forbidden: not yet ready to handle request"));
+                        .isInstanceOfSatisfying(
+                                ApiException.class,
+                                failure -> assertThat(failure.status().code()).isEqualTo(429)));
         assertThat(gate.isOpen()).isFalse();
 
         gate.openWhen(() -> true);

@@ -2,6 +2,7 @@ package io.leme.gateway.server;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.authz.Action;
@@ -40,7 +41,8 @@ class AuthorizationWiringTest extends EngineFixture {
         Authorizer authorizer = wiring(AnonymousAccess.BY_ROLES).authorizer();
 
         assertThat(may(authorizer, ANONYMOUS, "get", "/readyz")).isTrue();
-        assertThat(may(authorizer, JANE, "get", "/api")).isFalse();
+        assertThatThrownBy(() -> may(authorizer, JANE, "get", "/api"))
+                .hasMessageEndingWith("roles and bindings have not been read yet");
     }
 
     @Test

@@ -12,8 +12,10 @@ import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
 import io.leme.gateway.authz.Selectors;
+import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.cel.RequestExpressions;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -92,13 +94,28 @@ class AuthorizerCheckTest {
         assertThat(actions).isEmpty();
     }
 
+    @Test
+    void anAuthorizerThatCannotAnswerNowIsNotLeftToTheFailurePolicy() {
+        try (var unread = new RbacAuthorizer()) {
+            assertThatThrownBy(() ->
+                            evaluate(
+                                    unread, "!authorizer.path('/').check('get').allowed() && true"))
+                    .isInstanceOfSatisfying(
+                            ApiException.class,
+                            failure -> assertThat(failure.status().code()).isEqualTo(429));
+        }
+    }
+
     private Object evaluate(String expression) throws EvaluationException {
+        return evaluate(new RecordingAuthorizer(), expression);
+    }
+
+    private Object evaluate(Authorizer authorizer, String expression) throws EvaluationException {
         Map<String, Object> variables = new HashMap<>();
         variables.put(
                 "authorizer",
                 new PermissionCheck.OfUser(
-                        new AuthorizerCheck(new RecordingAuthorizer()),
-                        new User("anna", "7", List.of())));
+                        new AuthorizerCheck(authorizer), new User("anna", "7", List.of())));
         return LANGUAGE.compile(expression, ResultType.ANY)
                 .evaluate(variables, ExpressionBudget.ofRules());
     }

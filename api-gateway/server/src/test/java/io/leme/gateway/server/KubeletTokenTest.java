@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.admission.AdmissionChain;
@@ -22,6 +23,7 @@ import io.leme.gateway.registry.generic.ResourceDependencies;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.option.WriteOptions;
+import io.leme.machinery.meta.status.ApiException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -160,6 +162,17 @@ class KubeletTokenTest extends EngineFixture {
                         not found]\
                         """,
                 () -> requestFor(uid, "'granted'"));
+    }
+
+    @Test
+    void aVolumeThatCannotBeReadIsNoRefusalForGood() {
+        String uid = createPod("p", "n1", "{'name':'a','persistentVolumeClaim':{'claimName':'c'}}");
+        keys.put("/registry/persistentvolumeclaims/default/c", new byte[] {1}, 0);
+
+        assertThatThrownBy(() -> requestFor(uid, "'of-disk'"))
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        failure -> assertThat(failure.status().code()).isEqualTo(500));
     }
 
     private void createDriver(String name, String audience) {

@@ -3,6 +3,8 @@ package io.leme.gateway.authz.node;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
+import io.leme.gateway.authz.Undecided;
+import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.release.FeatureGate;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.selector.FieldRequirement;
@@ -180,9 +182,11 @@ record KubeletAction(String node, Action.OnResource action, NodeGraph graph, Fea
         var object = new NodeGraph.Vertex(action.resource(), action.namespace(), action.name());
         String none = "no relationship found between node '" + node + "' and this object";
         try {
-            return graph.uses(node, object) ? ALLOWED : refused(none);
+            return RequestMemory.temporarily(() -> graph.uses(node, object))
+                    ? ALLOWED
+                    : refused(none);
         } catch (ApiException unknown) {
-            return refused(none + " so far: " + unknown.status().message());
+            throw Undecided.because(unknown.status().message());
         }
     }
 

@@ -14,10 +14,12 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.selector.FieldRequirement;
 import io.leme.machinery.meta.selector.FieldSelector;
 import io.leme.machinery.meta.selector.LabelSelector;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /// Which nodes use which objects. It keeps no edges, and finds them for each decision among the
@@ -78,28 +80,37 @@ record NodeGraph(ResourceCatalog catalog) {
                     .filter(use -> uses(node, use.user()))
                     .isPresent();
         }
-        return (!object.namespace().isEmpty()
-                        && namedByPods(node, object.namespace()).anyMatch(object::equals))
-                || (object.resource().equals("secrets") && isSecretOfVolume(node, object));
+        var unreadable = new AtomicBoolean();
+        boolean used =
+                (!object.namespace().isEmpty()
+                                && namedByPods(node, object.namespace(), unreadable)
+                                        .anyMatch(object::equals))
+                        || (object.resource().equals("secrets")
+                                && isSecretOfVolume(node, object, unreadable));
+        if (!used && unreadable.get()) {
+            throw ApiErrors.serviceUnavailable("a pod or a volume can't be read");
+        }
+        return used;
     }
 
-    private boolean isSecretOfVolume(String node, Vertex secret) {
-        return namedByPods(node, "")
+    private boolean isSecretOfVolume(String node, Vertex secret, AtomicBoolean unreadable) {
+        return namedByPods(node, "", unreadable)
                 .filter(each -> each.resource().equals(CLAIMS))
                 .distinct()
                 .map(claim -> ObjectReference.claim(claim.namespace(), claim.name()))
-                .flatMap(claim -> list(VOLUMES, SelectionPredicate.EVERYTHING.with(claim)))
+                .flatMap(claim ->
+                        list(VOLUMES, SelectionPredicate.EVERYTHING.with(claim), unreadable))
                 .flatMap(volume -> NodeEdges.ofPersistentVolume(volume.view()).stream())
                 .anyMatch(use -> use.named().contains(secret));
     }
 
     /// @param namespace empty for all
-    private Stream<Vertex> namedByPods(String node, String namespace) {
+    private Stream<Vertex> namedByPods(String node, String namespace, AtomicBoolean unreadable) {
         var onNode = new FieldSelector(List.of(new FieldRequirement("spec.nodeName", true, node)));
-        return list(
-                        PODS,
-                        new SelectionPredicate(
-                                namespace, Optional.empty(), LabelSelector.EVERYTHING, onNode))
+        var pods =
+                new SelectionPredicate(
+                        namespace, Optional.empty(), LabelSelector.EVERYTHING, onNode);
+        return list(PODS, pods, unreadable)
                 .flatMap(pod -> NodeEdges.ofPod(pod.name().namespace(), pod.view()).stream())
                 .flatMap(use -> use.named().stream());
     }
@@ -111,10 +122,16 @@ record NodeGraph(ResourceCatalog catalog) {
                 .map(ApiObject::view);
     }
 
-    private Stream<ApiObject> list(String resource, SelectionPredicate selection) {
+    /// @param unreadable is set by a value that is left out, because it can't be read
+    private Stream<ApiObject> list(
+            String resource, SelectionPredicate selection, AtomicBoolean unreadable) {
         return store("", resource).stream()
                 .flatMap(each ->
-                        each.listInPages(selection.with(OnUnreadable.SKIP), CACHED).stream());
+                        each.listInPages(selection.with(OnUnreadable.REPORT), CACHED).stream())
+                .filter(each -> {
+                    unreadable.compareAndSet(false, each.readError() != null);
+                    return each.readError() == null;
+                });
     }
 
     /// A kind that is not served has no objects.

@@ -5,6 +5,7 @@ import io.leme.gateway.authz.Action;
 import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
 import io.leme.gateway.authz.Rule;
+import io.leme.gateway.authz.Undecided;
 import io.leme.gateway.authz.rbac.BindingIndex.Grant;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceInformer;
@@ -69,7 +70,7 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
     @Override
     public Decision decide(User user, Action action) {
         if (!awaitSynced()) {
-            return new Decision.NoOpinion("RBAC: roles and bindings have not been read yet");
+            throw Undecided.because("roles and bindings have not been read yet");
         }
         String namespace = action instanceof Action.OnResource asked ? asked.namespace() : CLUSTER;
         Set<String> missing = new TreeSet<>();

@@ -11,6 +11,7 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.view.ClaimView;
 import io.leme.machinery.view.PodView;
 import java.util.LinkedHashSet;
@@ -70,9 +71,11 @@ record TokenAudiences(ObjectLookup objects, PermissionCheck permissions) {
         }
     }
 
-    /// A volume whose objects can't be read is an error only if no other one has the audience.
+    /// A volume whose objects can't be read is an error only if no other one has the audience. Only
+    /// a missing object refuses the token for good.
     private boolean isOfDriver(KubeletRequest request, PodReferences references, String audience) {
         Set<String> errors = new LinkedHashSet<>();
+        ApiException undecided = null;
         for (JsonNode volume : references.volumes().toList()) {
             try {
                 JsonNode source =
@@ -85,7 +88,11 @@ record TokenAudiences(ObjectLookup objects, PermissionCheck permissions) {
                 }
             } catch (ApiException failure) {
                 errors.add(failure.status().message());
+                undecided = failure.is(StatusReason.NOT_FOUND) ? undecided : failure;
             }
+        }
+        if (undecided != null) {
+            throw undecided;
         }
         if (!errors.isEmpty()) {
             throw request.refusal(

@@ -57,6 +57,7 @@ record PolicyMutation(String text, Expression expression, boolean merges) {
             }
             throw new EvaluationException("JSON Patch: " + unfit.text());
         } catch (ApiException invalid) {
+            invalid.throwIfBusy();
             throw new EvaluationException("error applying patch: " + invalid.status().message());
         }
     }

@@ -84,6 +84,7 @@ record PolicyMutator(PolicyEvaluation evaluation, ObjectNode object, List<Policy
             types.requireKnownFields(after, before);
             types.replace(evaluation.request(), object, before, after);
         } catch (ApiException invalid) {
+            invalid.throwIfBusy();
             throw ApiErrors.internal(invalid.status().message());
         }
     }

@@ -77,6 +77,7 @@ public final class MutatingWebhooks extends WebhookPlugin {
         try {
             context.types().replace(request, object, before, patched);
         } catch (ApiException invalid) {
+            invalid.throwIfBusy();
             throw ApiErrors.internal(invalid.status().message());
         }
         return true;
@@ -88,6 +89,7 @@ public final class MutatingWebhooks extends WebhookPlugin {
         } catch (PatchConflictException unfit) {
             throw ApiErrors.internal(unfit.text());
         } catch (ApiException unreadable) {
+            unreadable.throwIfBusy();
             throw ApiErrors.internal(unreadable.status().message());
         }
     }

@@ -267,6 +267,7 @@ record WebhookCall(
         } catch (ParseException broken) {
             throw undecodable(broken.getMessage());
         } catch (ApiException wrong) {
+            wrong.throwIfBusy();
             // Go decodes any list of objects, and fails only when it applies them.
             if (!wrong.is(StatusReason.BAD_REQUEST)) {
                 throw ApiErrors.internal(wrong.status().message());

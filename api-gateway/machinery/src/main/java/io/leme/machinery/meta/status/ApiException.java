@@ -26,6 +26,14 @@ public final class ApiException extends RuntimeException {
         return status.reason().equals(reason.text());
     }
 
+    /// Throws this exception again if the gateway only lacks memory or time now, which says nothing
+    /// about the request.
+    public void throwIfBusy() {
+        if (is(StatusReason.TOO_MANY_REQUESTS)) {
+            throw this;
+        }
+    }
+
     /// Throws this exception again unless its reason is one of these.
     public void throwUnless(StatusReason... expected) {
         if (Stream.of(expected).noneMatch(this::is)) {

@@ -2,19 +2,29 @@ package io.leme.gateway.authz.node;
 
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authz.Action;
+import io.leme.gateway.authz.Authorizer;
 import io.leme.gateway.authz.Decision;
+import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
 import io.leme.gateway.authz.Selectors;
+import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.kind.EngineFixture;
 import io.leme.gateway.kind.GatewayWrites;
 import io.leme.gateway.kind.certificate.SamplePodCertificate;
 import io.leme.gateway.registry.Resource;
+import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.memory.RequestPool;
+import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.meta.status.ApiException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,6 +198,62 @@ class NodeAuthorizerTest extends EngineFixture {
 
         delete("b");
         eventually(() -> !may("get secrets default/shared"));
+    }
+
+    @Test
+    void aLackOfMemoryIsNoRefusalAndADecisionKeepsNone() {
+        authorizer.follow(catalog);
+        create(pods, pod("a", "n1", "shared"));
+        Supplier<Boolean> ask = () -> may("get secrets default/shared");
+
+        try (Reservation request =
+                new MemoryBudget(64, System::nanoTime).requests().open(() -> {})) {
+            assertUndecided(() -> RequestMemory.with(request, ask));
+        }
+
+        RequestPool pool = new MemoryBudget(1 << 30, System::nanoTime).requests();
+        try (Reservation request = pool.open(() -> {})) {
+            assertThat(RequestMemory.with(request, ask)).isTrue();
+            assertThat(pool.usedBytes()).isZero();
+        }
+    }
+
+    @Test
+    void anUnreadablePodGrantsNothingAndRefusesNothingForGood() {
+        authorizer.follow(catalog);
+        create(pods, pod("b", "n1", "shared"));
+        keys.put("/registry/pods/default/a", new byte[] {1}, 0);
+
+        assertThat(may("get secrets default/shared")).isTrue();
+        assertUndecided(() -> may("get secrets default/other"));
+        assertThat(may("get configmaps other/shared")).isFalse();
+    }
+
+    @Test
+    void whileTheStoreIsAwayOnlyALaterAuthorizerThatAllowsDecides() {
+        authorizer.follow(catalog);
+        keys.setUnreachable(true);
+        Action read = action("get secrets default/shared");
+        Authorizer allowing = new PrivilegedGroupAuthorizer(User.NODES, "");
+        Authorizer silent = PrivilegedGroupAuthorizer.ADMINISTRATORS;
+
+        assertThat(Authorizer.anyOf(List.of(authorizer, allowing)).decide(KUBELET, read))
+                .isInstanceOf(Decision.Allowed.class);
+        assertUndecided(() -> Authorizer.anyOf(List.of(authorizer, silent)).decide(KUBELET, read));
+    }
+
+    @Test
+    void rolesThatAreNotReadYetRefuseNothingForGood() {
+        try (var roles = new RbacAuthorizer()) {
+            assertUndecided(() -> roles.decide(KUBELET, action("get secrets default/shared")));
+        }
+    }
+
+    private static void assertUndecided(Supplier<?> decision) {
+        assertThatThrownBy(decision::get)
+                .isInstanceOfSatisfying(
+                        ApiException.class,
+                        failure -> assertThat(failure.status().code()).isEqualTo(429));
     }
 
     @Test
