@@ -29,8 +29,12 @@ public final class KeyApi implements AutoCloseable {
     /// @param onChange gets the names of the namespaces whose usage has changed
     public KeyApi(SpaceContext context, boolean purges, Consumer<String> onChange) {
         this.context = context;
-        this.spaces = new KeySpaces(context, onChange);
+        this.spaces = new KeySpaces(context, onChange.andThen(this::used));
         this.purger = KeyPurger.start(context, spaces, purges);
+    }
+
+    private void used(String namespace) {
+        purger.used(namespace);
     }
 
     /// Whether a request is for keys.

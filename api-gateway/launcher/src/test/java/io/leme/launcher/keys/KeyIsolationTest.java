@@ -416,6 +416,8 @@ class KeyIsolationTest {
                                 .kvs()
                                 .stream())
                 .filter(kv -> !kv.key().toUtf8().contains(uid))
+                // Spaces are marked in the background.
+                .filter(kv -> !kv.key().toUtf8().matches("/kv/registry/[^/]+/owner"))
                 .toList();
     }
 

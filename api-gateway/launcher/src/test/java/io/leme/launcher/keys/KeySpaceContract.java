@@ -1,5 +1,6 @@
 package io.leme.launcher.keys;
 
+import java.util.UUID;
 import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.launcher.keys.KeyCluster.ROOT;
@@ -236,21 +237,74 @@ abstract class KeySpaceContract {
     }
 
     @Test
-    void aStartRemovesOnlyTheKeysOfNamespacesThatAreGone() throws Exception {
+    void aStartRemovesOnlyTheMarkedSpacesOfNamespacesThatAreGone() throws Exception {
         String kept = "/kv/" + cluster.newNamespace() + "/a";
         cluster.put(kept, "kept");
-        cluster.store().kv().put(utf8("/kv/registry/0-gone/k/a"), utf8(""));
-        cluster.store().kv().put(utf8("/kv/registry/zz-gone/k/a"), utf8(""));
-        cluster.store().kv().put(utf8("/kv/registry/foreign"), utf8(""));
+        String unknown = "/kv/registry/" + UUID.randomUUID();
+        long lease = cluster.store().leases().grant(3600).id();
+        List<String> foreign =
+                List.of(
+                        "/kv/registry/foreign",
+                        "/kv/registry/services/web",
+                        "/kv/registry/services/owner",
+                        "/kv/registry/b/u/k/a",
+                        "/kv/registry/b/u/owner",
+                        unknown + "/k/a",
+                        unknown + "/l/0000000000000001");
+        for (String key : foreign) {
+            cluster.store()
+                    .kv()
+                    .put(
+                            utf8(key),
+                            utf8("leme /kv/registry/b/u/"),
+                            PutOptions.standard().withLease(lease));
+        }
+        for (String space : List.of("/kv/registry/0-gone/", "/kv/registry/zz-gone/")) {
+            cluster.store().kv().put(utf8(space + "k/a"), utf8(""));
+            cluster.store().kv().put(utf8(space + "owner"), utf8("leme " + space));
+        }
 
         cluster.gateway();
 
-        assertEventually(() ->
-                assertThat(cluster.store().kv().get(utf8("/kv/registry/zz-gone/k/a")).kvs())
-                        .isEmpty());
-        assertThat(cluster.store().kv().get(utf8("/kv/registry/0-gone/k/a")).kvs()).isEmpty();
-        assertThat(cluster.store().kv().get(utf8("/kv/registry/foreign")).kvs()).hasSize(1);
+        assertEventually(() -> assertThat(stored("/kv/registry/zz-gone/")).isEmpty());
+        assertThat(stored("/kv/registry/0-gone/")).isEmpty();
+        assertThat(stored("/kv/registry/")).containsAll(foreign);
         assertThat(cluster.admin("GET", kept, "").body()).isEqualTo("kept");
+    }
+
+    @Test
+    void aSpaceIsMarkedAfterItsFirstPutOrAtAStart() throws Exception {
+        String written = cluster.newNamespace();
+        String empty = spaceOf(cluster.newNamespace());
+        String unmarked = spaceOf(cluster.newNamespace());
+        cluster.store().kv().put(utf8(unmarked + "k/a"), utf8(""));
+
+        cluster.put("/kv/" + written + "/a", "");
+        assertEventually(() -> assertThat(stored(spaceOf(written) + "owner")).hasSize(1));
+        cluster.gateway();
+
+        assertEventually(() ->
+                assertThat(stored(unmarked)).containsExactly(unmarked + "k/a", unmarked + "owner"));
+        assertThat(stored(empty)).isEmpty();
+    }
+
+    private String spaceOf(String namespace) throws Exception {
+        return "/kv/registry/%s/"
+                .formatted(
+                        cluster.get("/api/v1/namespaces/" + namespace)
+                                .at("/metadata/uid")
+                                .asText());
+    }
+
+    private List<String> stored(String prefix) {
+        return cluster
+                .store()
+                .kv()
+                .range(KeyRange.prefix(utf8(prefix)), RangeOptions.standard())
+                .kvs()
+                .stream()
+                .map(each -> each.key().toUtf8())
+                .toList();
     }
 
     @Test

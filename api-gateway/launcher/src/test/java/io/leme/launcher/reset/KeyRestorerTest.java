@@ -62,11 +62,23 @@ class KeyRestorerTest {
                 eventually(() -> journal.size() == 141);
                 kv.compact(keys.revision(), true);
 
-                assertThat(keys.restore(journal, (_, _) -> {}).keys()).isEqualTo(141);
+                assertThat(keys.restore(journal, (_, _) -> true).keys()).isEqualTo(141);
 
                 assertThat(all().equals(saved)).isTrue();
                 eventually(() -> bytes.get() == 0);
             }
+        }
+    }
+
+    @Test
+    void aKeyOfAnotherProgramStays() throws Exception {
+        var foreign = ByteSequence.utf8("/kv" + prefix + "/services/web");
+        try (KeyJournal journal = save(Long.MAX_VALUE)) {
+            kv.put(foreign, foreign);
+
+            keys.restore(journal, (_, _) -> false);
+
+            assertThat(kv.get(foreign).kvs()).hasSize(1);
         }
     }
 
@@ -77,7 +89,7 @@ class KeyRestorerTest {
         try (KeyJournal journal = save(Long.MAX_VALUE)) {
             store.client().leases().revoke(lease);
 
-            keys.restore(journal, (_, _) -> {});
+            keys.restore(journal, (_, _) -> true);
 
             assertThat(kv.get(key("/events/a")).first().orElseThrow().lease()).isNotIn(0L, lease);
         }
@@ -90,7 +102,7 @@ class KeyRestorerTest {
             put("/leases/kube-node-lease/a", "new");
             put("/leases/kube-node-lease/b", "new");
 
-            keys.restore(journal, (_, _) -> {});
+            keys.restore(journal, (_, _) -> true);
 
             assertThat(all()).isEqualTo(Map.of(key("/leases/kube-node-lease/a"), utf8("new")));
         }
@@ -103,7 +115,7 @@ class KeyRestorerTest {
             put("/b", "new");
             put("/a", "changed");
 
-            assertThatThrownBy(() -> keys.restore(journal, (_, _) -> {}))
+            assertThatThrownBy(() -> keys.restore(journal, (_, _) -> true))
                     .hasMessageContaining("more memory");
 
             assertThat(all()).containsOnlyKeys(key("/a"), key("/b"));

@@ -15,7 +15,7 @@ import io.leme.gateway.storage.keyed.StorageFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -102,9 +102,9 @@ public final class KeyRestorer {
     /// Nobody else may write meanwhile. After a failure, another call completes the work.
     ///
     /// @param prepare gets each key of an application that differs, and its saved state if it had
-    ///   one
+    ///   one; says whether to restore it
     public Restored restore(
-            KeyJournal journal, BiConsumer<ByteSequence, @Nullable KeyValue> prepare)
+            KeyJournal journal, BiPredicate<ByteSequence, @Nullable KeyValue> prepare)
             throws InterruptedException {
         long begin = call(() -> client.kv().put(marker, ByteSequence.empty()).revision());
         List<Difference> differences;
@@ -117,16 +117,13 @@ public final class KeyRestorer {
         List<Operation> deletes = new ArrayList<>();
         List<Operation> puts = new ArrayList<>();
         for (Difference each : differences) {
-            if (each.hasNewObject()) {
-                deletes.add(Operation.delete(each.key()));
-            }
             KeyValue saved = each.saved();
             boolean ofApplication = each.key().startsWith(applications);
-            if (ofApplication) {
-                call(() -> {
-                    prepare.accept(each.key(), saved);
-                    return true;
-                });
+            if (ofApplication && !call(() -> prepare.test(each.key(), saved))) {
+                continue;
+            }
+            if (each.hasNewObject()) {
+                deletes.add(Operation.delete(each.key()));
             }
             if (saved != null) {
                 long lease =

@@ -1,5 +1,6 @@
 package io.leme.gateway.keys.space;
 
+import io.leme.wire.rpc.PutRequest;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.leme.client.error.StoreException;
@@ -32,9 +33,10 @@ import org.slf4j.LoggerFactory;
 /// Follows the namespaces, and removes the keys and leases of those that are gone. Any number of
 /// gateways may do so at once.
 ///
-/// Keys are removed by the UID of their namespace, and only if a consistent list of all namespaces,
-/// read after the keys were seen, lacks that UID. A periodic search finds what a gateway that has
-/// stopped, or a write that was in flight, has left.
+/// Other programs and clusters may have keys below the same root, so a space is removed only if it
+/// has this cluster's mark, and a consistent list of all namespaces, read after the keys were seen,
+/// lacks its UID. A space that has keys is marked in the background, by a gateway that has seen its
+/// namespace. A periodic search finds what a gateway that has stopped has left to mark or remove.
 ///
 /// Threads: one follows the namespaces, and one removes.
 public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable {
@@ -53,12 +55,15 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
     private final KeySpaces spaces;
     private final boolean removes;
     private final Map<String, String> uids = new ConcurrentHashMap<>();
+
+    /// Has only the UIDs of spaces that are known to be this cluster's.
     private final WorkQueue<String> queue =
             new WorkQueue<>(
                     QueueThreads.virtual("key-purge"),
                     1,
                     ExponentialBackoff.upTo(Duration.ofSeconds(30)),
                     this::process);
+
     private @Nullable ResourceInformer informer;
     private boolean searching;
 
@@ -104,6 +109,15 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
 
     private void ended(String name, String uid) {
         spaces.ended(name, uid);
+        enqueue(uid);
+    }
+
+    /// Notes that the keys of a namespace have changed, so that its space may need the mark.
+    public void used(String name) {
+        Optional.ofNullable(uids.get(name)).ifPresent(this::enqueue);
+    }
+
+    private void enqueue(String uid) {
         if (removes && !uid.equals(SEARCH)) {
             queue.add(uid);
         }
@@ -114,14 +128,14 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
             if (uid.equals(SEARCH)) {
                 search();
                 queue.addAfter(SEARCH, SEARCH_INTERVAL);
-            } else {
+            } else if ((isMarked(uid) || mark(uid)) && !uids.containsValue(uid)) {
                 purge(uid);
             }
             return true;
         } catch (StoreException failure) {
             // The watches of the store report an outage, and a store may allow the gateway only its
             // objects.
-            LOG.debug("Can't remove the keys of deleted namespaces yet: {}", failure.text());
+            LOG.debug("Can't mark or remove the keys of namespaces yet: {}", failure.text());
             return false;
         }
     }
@@ -138,13 +152,34 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
                 found = store.range(request.build())) {
             ByteString key = found.getKvs(0).getKey();
             Optional<String> uid = SpaceLayout.uidOf(context.root(), key);
-            uid.filter(each -> !existing.contains(each)).ifPresent(queue::add);
+            uid.filter(each -> existing.contains(each) || isMarked(each)).ifPresent(this::enqueue);
             request.setKey(
                     uid.map(each ->
                                     SpaceLayout.endOf(
                                             new SpaceLayout(context.root(), each).space()))
                             .orElse(key.concat(SpaceLayout.NO_END)));
         }
+    }
+
+    private boolean isMarked(String uid) {
+        var layout = new SpaceLayout(context.root(), uid);
+        return Operations.first(
+                        store.range(RangeRequest.newBuilder().setKey(layout.owner()).build()))
+                .filter(each -> each.getValue().equals(layout.ownerMark()))
+                .isPresent();
+    }
+
+    /// @return false for an empty space, which needs no mark
+    private boolean mark(String uid) {
+        var layout = new SpaceLayout(context.root(), uid);
+        RangeRequest first =
+                Operations.prefix(layout.space()).setLimit(1).setKeysOnly(true).build();
+        if (store.range(first).getKvsCount() == 0) {
+            return false;
+        }
+        var put = PutRequest.newBuilder().setKey(layout.owner()).setValue(layout.ownerMark());
+        var _ = store.write(KVGrpc.getPutMethod(), put.build(), Author.NONE);
+        return true;
     }
 
     private void purge(String uid) {

@@ -1,5 +1,9 @@
 package io.leme.gateway.keys.space;
 
+import io.leme.machinery.meta.option.ListOptions;
+import java.util.Optional;
+import java.util.Set;
+import java.util.List;
 import com.google.protobuf.ByteString;
 import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorReason;
@@ -16,17 +20,30 @@ public record KeyReset(SpaceContext context, KeySpaces spaces) {
         return context.root();
     }
 
+    /// The UIDs of all namespaces.
+    public List<String> uids() {
+        return context.resource("namespaces").list("", ListOptions.ALL).items().stream()
+                .map(each -> each.meta().uid())
+                .toList();
+    }
+
     /// Prepares the restore of a key that differs from its saved state. A lease that was granted
     /// since is revoked, and one that has ended is granted again with its whole time to live.
     ///
+    /// @param uids of the saved and the present namespaces
     /// @param saved null if the key did not exist
-    public void prepare(ByteSequence key, io.leme.client.kv.@Nullable KeyValue saved) {
+    /// @return false for a key outside of their spaces, which may be another program's, and stays
+    public boolean prepare(
+            Set<String> uids, ByteSequence key, io.leme.client.kv.@Nullable KeyValue saved) {
         ByteString stored = ByteStringConverter.toWire(key);
-        if (SpaceLayout.uidOf(root(), stored)
-                .filter(uid -> stored.startsWith(new SpaceLayout(root(), uid).leases()))
-                .isEmpty()) {
-            return;
+        Optional<String> uid = SpaceLayout.uidOf(root(), stored).filter(uids::contains);
+        if (uid.isPresent() && stored.startsWith(new SpaceLayout(root(), uid.get()).leases())) {
+            prepareLease(key, saved);
         }
+        return uid.isPresent();
+    }
+
+    private void prepareLease(ByteSequence key, io.leme.client.kv.@Nullable KeyValue saved) {
         LemeClient client = context.store().client();
         long present = client.kv().get(key).first().map(each -> each.lease()).orElse(0L);
         long wanted = saved == null ? 0 : saved.lease();

@@ -17,6 +17,8 @@ import java.util.Optional;
 /// - `l/ID` shows that the namespace owns a lease, and is attached to that lease.
 /// - `offset` is the secret of [LeaseIds].
 /// - `fence` is written with each write that adds keys close to the quota.
+/// - `owner` shows that the gateway may remove the space. It is the last key, and so is removed
+///   last.
 public final class SpaceLayout {
     /// As the end of a range, it means all keys from the start on.
     public static final ByteString NO_END = ByteString.copyFrom(new byte[1]);
@@ -59,6 +61,21 @@ public final class SpaceLayout {
     /// The prefix of all that belongs to the namespace.
     public ByteString space() {
         return space;
+    }
+
+    /// The prefix of the keys of applications.
+    public ByteString keys() {
+        return keys;
+    }
+
+    public ByteString owner() {
+        return below("owner");
+    }
+
+    /// The value of [#owner]. It names the space, so that neither another program's key of that
+    /// name nor a copy from another prefix passes for it.
+    public ByteString ownerMark() {
+        return ByteString.copyFromUtf8("leme ").concat(space);
     }
 
     public ByteString leases() {

@@ -21,14 +21,18 @@ class SpaceLayoutTest {
                                 layout.storedEnd(SpaceLayout.NO_END),
                                 layout.lease(-2),
                                 layout.offset(),
-                                layout.fence()))
+                                layout.fence(),
+                                layout.owner(),
+                                layout.ownerMark()))
                 .map(ByteString::toStringUtf8)
                 .containsExactly(
                         "/kv/registry/u-1/k/a/b",
                         "/kv/registry/u-1/k0",
                         "/kv/registry/u-1/l/fffffffffffffffe",
                         "/kv/registry/u-1/offset",
-                        "/kv/registry/u-1/fence");
+                        "/kv/registry/u-1/fence",
+                        "/kv/registry/u-1/owner",
+                        "leme /kv/registry/u-1/");
         assertThat(LeaseIds.rotate(7, 100)).isEqualTo(107);
     }
 

@@ -1,5 +1,7 @@
 package io.leme.gateway.server.snapshot;
 
+import java.util.HashSet;
+import java.util.Set;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.client.LemeClient;
@@ -204,10 +206,15 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
 
     private KeyRestorer.Restored restore(Snapshot snapshot) throws InterruptedException {
         long revision = 0;
+        Set<String> uids = new HashSet<>(snapshot.uids);
+        uids.addAll(applications.uids());
         gate.close();
         try {
             caches.expireForReset();
-            KeyRestorer.Restored restored = keys().restore(snapshot.journal, applications::prepare);
+            KeyRestorer.Restored restored =
+                    keys().restore(
+                                    snapshot.journal,
+                                    (key, saved) -> applications.prepare(uids, key, saved));
             applications.finish();
             revision = restored.revision();
             snapshot.state.restore().run();
@@ -273,6 +280,7 @@ public final class ClusterSnapshots implements MemoryKind<Boolean>, AutoCloseabl
         private final boolean idle;
         private final ResetParticipant.Saved state;
         private final KeyJournal journal;
+        private final List<String> uids = applications.uids();
 
         Snapshot(String name, long revision, boolean idle, ResetParticipant.Saved state) {
             this.name = name;
