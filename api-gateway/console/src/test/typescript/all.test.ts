@@ -3,4 +3,5 @@ import "./change-feed.test";
 import "./live-table.test";
 import "./model.test";
 import "./packaging.test";
+import "./undo.test";
 import "./values.test";

@@ -1,4 +1,4 @@
-import { ApiError, send, withQuery } from "./client";
+import { ApiError, json, send, withQuery } from "./client";
 import { changePath, type Difference } from "./history";
 
 export interface Undo {
@@ -10,7 +10,12 @@ export interface Undo {
   warnings?: string[];
   /** Whether a warning tells of harm that a second undo would not take back. */
   risky?: boolean;
+  /** Where to post after the request, page by page, to bring back the keys of a namespace. */
+  restoreKeys?: string;
 }
+
+/** The request has been sent, but not all of the plan has been carried out. */
+export class IncompleteUndo extends Error {}
 
 type UndoRequest = NonNullable<Undo["request"]>;
 
@@ -50,11 +55,14 @@ async function dryRun(request: UndoRequest): Promise<string[]> {
   });
   const quoted = response.headers.get("Warning")?.match(/"(\\.|[^"\\])*"/g) ?? [];
   const warnings = quoted.map((text) => text.slice(1, -1).replace(/\\(.)/g, "$1"));
-  const fields = deletes
-    ? []
-    : altered("", JSON.parse(JSON.stringify(body)), await response.json());
-  if (fields.length === 0) return warnings;
-  return [...warnings, `the server does not store these fields as planned: ${fields.join(", ")}`];
+  return [...warnings, ...(await deviations(request, response))];
+}
+
+async function deviations(request: UndoRequest, response: Response): Promise<string[]> {
+  if (request.method === "DELETE") return [];
+  const fields = altered("", JSON.parse(JSON.stringify(request.body)), await response.json());
+  if (fields.length === 0) return [];
+  return [`the server does not store these fields as planned: ${fields.join(", ")}`];
 }
 
 /** A list counts as one field, and the server may add to it. */
@@ -90,7 +98,20 @@ export async function sendUndo(change: string, approved: Undo): Promise<void> {
   if (!plan.request || JSON.stringify(plan) !== JSON.stringify(approved)) {
     throw new ApiError(409, "The plan has changed.");
   }
-  await write(plan.request);
+  const faults = await deviations(plan.request, await write(plan.request));
+  try {
+    if (plan.restoreKeys) await restoreKeys(plan.restoreKeys);
+  } catch (thrown) {
+    faults.push(`not all keys have come back: ${ApiError.of(thrown).message}`);
+  }
+  if (faults.length > 0) throw new IncompleteUndo(`The undo is incomplete: ${faults.join("; ")}`);
+}
+
+async function restoreKeys(path: string): Promise<void> {
+  let page: { continue?: string } = {};
+  do {
+    page = await json(withQuery(path, { continue: page.continue }), { method: "POST" });
+  } while (page.continue);
 }
 
 function write(request: UndoRequest): Promise<Response> {

@@ -2,7 +2,7 @@ import { Fragment, h } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { ApiError } from "../api/client";
 import type { Change } from "../api/history";
-import { sendUndo, type TriedUndo, tryUndo } from "../api/undo";
+import { IncompleteUndo, sendUndo, type TriedUndo, tryUndo } from "../api/undo";
 import { useLoaded } from "../ui/hooks";
 import { Pending } from "../ui/notices";
 import { Differences, ObjectName } from "./change-parts";
@@ -36,7 +36,9 @@ export function UndoDialog(props: { change: Change; onClose: (done: boolean) => 
       await sendUndo(name, plan);
       dialog.current?.close("done");
     } catch (thrown) {
-      setFailure(failureText(ApiError.of(thrown)));
+      setFailure(
+        thrown instanceof IncompleteUndo ? thrown.message : failureText(ApiError.of(thrown)),
+      );
       setAttempt(attempt + 1);
       setSending(false);
     }

@@ -2293,6 +2293,8 @@ import { Fragment as Fragment13, h as h22 } from "preact";
 import { useLayoutEffect as useLayoutEffect8, useRef as useRef5, useState as useState8 } from "preact/hooks";
 
 // src/main/typescript/api/undo.ts
+var IncompleteUndo = class extends Error {
+};
 var MAX_ATTEMPTS = 10;
 async function tryUndo(change, signal) {
   for (let attempt = 1; ; attempt++) {
@@ -2317,9 +2319,13 @@ async function dryRun(request) {
   });
   const quoted = response.headers.get("Warning")?.match(/"(\\.|[^"\\])*"/g) ?? [];
   const warnings = quoted.map((text) => text.slice(1, -1).replace(/\\(.)/g, "$1"));
-  const fields = deletes ? [] : altered("", JSON.parse(JSON.stringify(body)), await response.json());
-  if (fields.length === 0) return warnings;
-  return [...warnings, `the server does not store these fields as planned: ${fields.join(", ")}`];
+  return [...warnings, ...await deviations(request, response)];
+}
+async function deviations(request, response) {
+  if (request.method === "DELETE") return [];
+  const fields = altered("", JSON.parse(JSON.stringify(request.body)), await response.json());
+  if (fields.length === 0) return [];
+  return [`the server does not store these fields as planned: ${fields.join(", ")}`];
 }
 function altered(path, sent, stored) {
   if (Array.isArray(sent)) {
@@ -2345,7 +2351,19 @@ async function sendUndo(change, approved) {
   if (!plan.request || JSON.stringify(plan) !== JSON.stringify(approved)) {
     throw new ApiError(409, "The plan has changed.");
   }
-  await write(plan.request);
+  const faults = await deviations(plan.request, await write(plan.request));
+  try {
+    if (plan.restoreKeys) await restoreKeys(plan.restoreKeys);
+  } catch (thrown) {
+    faults.push(`not all keys have come back: ${ApiError.of(thrown).message}`);
+  }
+  if (faults.length > 0) throw new IncompleteUndo(`The undo is incomplete: ${faults.join("; ")}`);
+}
+async function restoreKeys(path) {
+  let page = {};
+  do {
+    page = await json(withQuery(path, { continue: page.continue }), { method: "POST" });
+  } while (page.continue);
 }
 function write(request) {
   const { method, path, contentType, body } = request;
@@ -2384,7 +2402,9 @@ function UndoDialog(props) {
       await sendUndo(name, plan);
       dialog.current?.close("done");
     } catch (thrown) {
-      setFailure(failureText(ApiError.of(thrown)));
+      setFailure(
+        thrown instanceof IncompleteUndo ? thrown.message : failureText(ApiError.of(thrown))
+      );
       setAttempt(attempt + 1);
       setSending(false);
     }

@@ -19,7 +19,9 @@ import io.leme.gateway.storage.ObjectPage;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.codec.TreeCost;
 import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.option.ResourceVersionMatch;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -34,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// The resource `changes`, with its subresource `undo`.
 final class ChangeResource implements Resource {
     private static final String UNDO = "Undo";
+    private static final GroupVersionResource KEYS =
+            new GroupVersionResource("kv.leme.io", "v1", "keys");
     private static final Pattern NAME = Pattern.compile("([1-9][0-9]{0,17})\\.(0|[1-9][0-9]{0,8})");
 
     private final HistorySources sources;
@@ -209,6 +213,20 @@ final class ChangeResource implements Resource {
                     .filter(resource -> visibleFrom(resource, referent) <= revision)
                     .map(resource -> read(resource.at(revision, () -> {}), referent))
                     .orElseGet(Lookup.Unknown::new);
+        }
+
+        @Override
+        public Optional<List<String>> keys(ObjectMeta namespace, int limit) {
+            if (!rights.caller().mayList(KEYS.groupResource(), namespace.name())) {
+                return Optional.empty();
+            }
+            String prefix = sources.keysOf().apply(namespace.uid());
+            KeyRange range = KeyRange.prefix(ByteSequence.utf8(prefix));
+            return Optional.of(
+                    new StoreHistory(sources)
+                            .keys(range, 0, limit).kvs().stream()
+                                    .map(each -> each.key().toUtf8().substring(prefix.length()))
+                                    .toList());
         }
 
         private Optional<Resource> served(Referent referent) {

@@ -66,7 +66,7 @@ record StoreHistory(LemeClient client, InstantSource clock) {
         return call(() -> client.kv().range(range, KEYS)).first().map(KeyValue::createRevision);
     }
 
-    /// The first keys of a range at a revision, without their values.
+    /// The first keys of a range at a revision, or at 0 now, without their values.
     RangeResult keys(KeyRange range, long revision, int limit) {
         return call(() -> client.kv().range(range, past(KEYS, revision).withLimit(limit)));
     }
@@ -82,7 +82,7 @@ record StoreHistory(LemeClient client, InstantSource clock) {
 
     /// The past does not change, so it needs no quorum.
     private static RangeOptions past(RangeOptions options, long revision) {
-        return options.withRevision(revision).withSerializable(true);
+        return options.withRevision(revision).withSerializable(revision > 0);
     }
 
     private static <T> T call(Supplier<T> request) {

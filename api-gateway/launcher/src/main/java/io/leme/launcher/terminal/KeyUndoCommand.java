@@ -59,6 +59,12 @@ final class KeyUndoCommand extends KeyCommand {
         }
         long revision = transactions.commit("See 'leme log', and " + again);
         terminal.out().line(outcome + " at revision " + revision);
+        if (!force && !plan.withEndedLease().isEmpty()) {
+            throw new TerminalFailure(
+                    "the undo is incomplete, because it has left out "
+                            + count(plan.withEndedLease().size()),
+                    "To restore the rest without leases, add --force and " + again);
+        }
     }
 
     /// @return the flag that names this undo at any later time

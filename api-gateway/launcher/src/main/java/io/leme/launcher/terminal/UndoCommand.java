@@ -1,6 +1,7 @@
 package io.leme.launcher.terminal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.Printable;
@@ -68,8 +69,7 @@ final class UndoCommand extends ApiCommand {
                         continue;
                     }
                 }
-                var _ = send(plan.path("request"), false, api);
-                terminal.out().line(outcome(subject, plan));
+                finish(subject, plan, send(plan.path("request"), false, api), api, terminal);
                 return;
             } catch (RefusedRequest refused) {
                 if (refused.code() != HttpURLConnection.HTTP_CONFLICT || attempt >= MAX_ATTEMPTS) {
@@ -77,6 +77,49 @@ final class UndoCommand extends ApiCommand {
                 }
             }
         }
+    }
+
+    /// Does what follows the request, and fails unless the whole plan has been carried out.
+    private static void finish(
+            UndoSubject subject,
+            ObjectNode plan,
+            JsonNode result,
+            ClusterConnection api,
+            Terminal terminal) {
+        terminal.out().line(outcome(subject, plan));
+        if (plan.has("restoreKeys")) {
+            restoreKeys(new ApiPath(plan.path("restoreKeys").asText()), subject, api, terminal);
+        }
+        String altered = altered(plan.path("request"), result);
+        if (!altered.isEmpty()) {
+            throw new TerminalFailure(
+                    "the undo is incomplete, because the server has not stored these fields as planned: "
+                            + altered);
+        }
+    }
+
+    private static void restoreKeys(
+            ApiPath path, UndoSubject subject, ClusterConnection api, Terminal terminal) {
+        long restored = 0;
+        long kept = 0;
+        String token = "";
+        try {
+            do {
+                ObjectNode page =
+                        api.post(
+                                path.with("continue", token),
+                                JsonNodeFactory.instance.objectNode());
+                restored += page.path("restored").asLong();
+                kept += page.path("kept").asLong();
+                token = page.path("continue").asText("");
+            } while (!token.isEmpty());
+        } catch (TerminalFailure failure) {
+            throw new TerminalFailure(
+                    "the undo is incomplete, because not all keys have come back: "
+                            + failure.getMessage(),
+                    "To go on: leme undo %s %s --force".formatted(subject.name(), subject.flag()));
+        }
+        terminal.out().line("keys: %d restored, %d existed already".formatted(restored, kept));
     }
 
     /// Has the server try the request, and warns of the fields that it would store otherwise.
@@ -87,12 +130,16 @@ final class UndoCommand extends ApiCommand {
         } catch (RefusedRequest refused) {
             throw refused.code() == HttpURLConnection.HTTP_CONFLICT ? refused : refusal(refused);
         }
-        List<String> altered = altered("", request.path("body"), result).toList();
-        if (!altered.isEmpty() && !request.path("method").asText().equals("DELETE")) {
-            terminal.note(
-                    "Warning: the server does not store these fields as planned: "
-                            + String.join(", ", altered));
+        String altered = altered(request, result);
+        if (!altered.isEmpty()) {
+            terminal.note("Warning: the server does not store these fields as planned: " + altered);
         }
+    }
+
+    private static String altered(JsonNode request, JsonNode result) {
+        return request.path("method").asText().equals("DELETE")
+                ? ""
+                : String.join(", ", altered("", request.path("body"), result).toList());
     }
 
     /// A list counts as one field, and the server may add to it.

@@ -15,6 +15,7 @@ import io.leme.launcher.terminal.api.ResourceTypes;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Terminal;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param name of the object, such as `deployment.apps/web`
 /// @param change empty for all since a moment
+/// @param flag names this undo at any later time
 /// @param planner returns an `Undo` for the object as it is at each call
-record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> planner) {
+record UndoSubject(
+        String name, Optional<JsonNode> change, String flag, Supplier<ObjectNode> planner) {
     /// The change that is looked for is mostly among the last few.
     private static final int PAGE_SIZE = 50;
 
@@ -91,10 +94,12 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
                         _ -> Optional.empty(),
                         resource,
                         resource.groupVersion().kind(target.type().kind()),
-                        new RemoteReferents(api, ResourceTypes.discover(api), revision));
+                        new RemoteReferents(
+                                api, ResourceTypes.discover(api), Long.parseLong(revision)));
         return new UndoSubject(
                 target.type().qualifiedName(target.name()),
                 Optional.empty(),
+                "--at " + revision,
                 () -> {
                     ObjectNode present = unlessAbsent(() -> api.get(target.path()));
                     if (before == null && present == null) {
@@ -111,6 +116,7 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
         return new UndoSubject(
                 ChangePrinter.name(change.path("object")),
                 Optional.of(change),
+                "--change " + change.path("metadata").path("name").asText(),
                 () -> history.get(undo));
     }
 
@@ -128,7 +134,7 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
     /// Reads for the plan of `leme undo --to` through the API, and so with the user's rights.
     ///
     /// @param revision of the version that the undo brings back
-    record RemoteReferents(ClusterConnection api, ResourceTypes types, String revision)
+    record RemoteReferents(ClusterConnection api, ResourceTypes types, long revision)
             implements Referents {
         @Override
         public Lookup now(Referent referent) {
@@ -137,7 +143,30 @@ record UndoSubject(String name, Optional<JsonNode> change, Supplier<ObjectNode> 
 
         @Override
         public Lookup then(Referent referent) {
-            return read(referent, path -> HistoryClient.at(revision, path));
+            return read(referent, path -> HistoryClient.at(Long.toString(revision), path));
+        }
+
+        @Override
+        public Optional<List<String>> keys(ObjectMeta namespace, int limit) {
+            ApiPath first =
+                    new ApiPath("/kv")
+                            .child(namespace.name())
+                            .with("keysOnly", "1")
+                            .with("limit", Integer.toString(limit));
+            try {
+                return Optional.of(
+                        api.get(first)
+                                .path("items")
+                                .valueStream()
+                                .map(each ->
+                                        each.path("key").asText(each.path("keyBase64").asText()))
+                                .toList());
+            } catch (RefusedRequest refused) {
+                if (TRANSIENT_CODES.contains(refused.code())) {
+                    throw refused;
+                }
+                return Optional.empty();
+            }
         }
 
         private Lookup read(Referent referent, UnaryOperator<ApiPath> atMoment) {

@@ -1,6 +1,5 @@
 package io.leme.launcher.keys;
 
-import java.util.UUID;
 import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.launcher.keys.KeyCluster.ROOT;
@@ -28,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;

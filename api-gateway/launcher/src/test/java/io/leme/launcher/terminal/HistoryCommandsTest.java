@@ -319,6 +319,7 @@ class HistoryCommandsTest {
 
         assertThat(terminal.run("undo --dry-run ns/kept --to " + moment).err())
                 .contains("as planned: spec.finalizers\n");
+        assertThat(terminal.failure("undo -y ns/kept --to " + moment)).contains("incomplete");
     }
 
     @Test

@@ -229,6 +229,19 @@ class KeyCommandsTest {
     }
 
     @Test
+    void anUndoThatLeavesOutAKeyFails() {
+        long lease = store.client().leases().grant(600).id();
+        kv.put(utf8("/part/leased"), utf8("x"), PutOptions.standard().withLease(lease));
+        long then = put("/part/plain", "x");
+        store.client().leases().revoke(lease);
+        put("/part/plain", "y");
+
+        assertThat(terminal.failure("undo /part/ --prefix -y --at " + then))
+                .contains("incomplete", "left out 1 key");
+        assertThat(terminal.output("get /part/plain -o raw")).isEqualTo("x");
+    }
+
+    @Test
     void aFollowedLogPrintsEachChangeOnceAndInOrder() {
         putMany("/tail/", 3);
 

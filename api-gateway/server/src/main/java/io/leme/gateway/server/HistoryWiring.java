@@ -17,6 +17,7 @@ import io.leme.gateway.history.store.StoreSources;
 import io.leme.gateway.history.store.StoreSurvey;
 import io.leme.gateway.history.store.StoresHandler;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.meta.GroupResource;
 import java.util.Comparator;
 import java.util.List;
@@ -79,6 +80,10 @@ record HistoryWiring(
                         Objects.requireNonNull(stores.clients().get(main)),
                         settings.store().prefix(),
                         resource -> stores.endpointsOf(resource).equals(main),
+                        uid ->
+                                new SpaceLayout(SpaceLayout.root(settings.store().prefix()), uid)
+                                        .keys()
+                                        .toStringUtf8(),
                         catalog::enabled,
                         stores.format(),
                         context.schemas(),

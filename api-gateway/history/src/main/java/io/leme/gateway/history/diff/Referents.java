@@ -1,6 +1,9 @@
 package io.leme.gateway.history.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.leme.machinery.meta.ObjectMeta;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// Reads the objects that an undo depends on, with the rights of whoever asks for the plan.
@@ -13,6 +16,12 @@ public interface Referents {
 
     /// At the moment of the version that the undo brings back.
     Lookup then(Referent referent);
+
+    /// The revision of that moment.
+    long revision();
+
+    /// The first keys that a namespace has now; empty if the user may not list them.
+    Optional<List<String>> keys(ObjectMeta namespace, int limit);
 
     /// The result of a read.
     sealed interface Lookup {

@@ -2,12 +2,15 @@ package io.leme.gateway.history.diff;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.leme.gateway.history.diff.Referents.Lookup;
+import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.status.GoText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +28,7 @@ final class UndoFindings {
     private final Set<String> unchecked = new LinkedHashSet<>();
     private @Nullable String refusal;
     private boolean risky;
+    private Optional<String> restoreKeys = Optional.empty();
 
     /// What has become of an object since the old version referred to it.
     enum Fate {
@@ -106,6 +110,30 @@ final class UndoFindings {
         warn(text);
     }
 
+    /// Names the keys that the deletion of a namespace takes with it.
+    void deleteKeys(ObjectMeta namespace) {
+        Optional<List<String>> keys = referents.keys(namespace, MAX_NAMES + 1);
+        if (keys.isEmpty()) {
+            risk("the keys of the namespace, which you may not list, are deleted with it");
+        } else if (!keys.get().isEmpty()) {
+            risk(
+                    "the keys of the namespace are deleted with it: "
+                            + keys.get().stream()
+                                    .limit(MAX_NAMES)
+                                    .map(GoText::quoted)
+                                    .collect(Collectors.joining(", "))
+                            + (keys.get().size() > MAX_NAMES ? " and more" : ""));
+        }
+    }
+
+    /// Plans to bring back the keys of an earlier namespace.
+    void restoreKeys(String namespace) {
+        restoreKeys = Optional.of("/kv/%s/?restore=%d".formatted(namespace, referents.revision()));
+        warn(
+                "the keys of revision %d come back, unless they exist; those with a lease get a new one, and expire after its time to live"
+                        .formatted(referents.revision()));
+    }
+
     /// Leaves the plan without a request. The first reason counts.
     void refuse(String reason) {
         refusal = Objects.requireNonNullElse(refusal, reason);
@@ -124,7 +152,8 @@ final class UndoFindings {
                             + listed(List.copyOf(unchecked)));
         }
         all.addAll(plan.warnings());
-        return new UndoPlan(plan.request(), plan.differences(), plan.conflicts(), all, risky);
+        return new UndoPlan(
+                plan.request(), plan.differences(), plan.conflicts(), all, risky, restoreKeys);
     }
 
     static String listed(List<String> names) {

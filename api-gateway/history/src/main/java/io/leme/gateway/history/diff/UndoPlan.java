@@ -12,12 +12,15 @@ import java.util.Optional;
 /// @param conflicts the fields that have changed again, each from the value that the change wrote
 ///   to the present one; the request overwrites them
 /// @param risky whether a warning tells of harm that a second undo would not take back
+/// @param restoreKeys the path to post to after the request, page by page, which brings back the
+///   keys of a namespace
 public record UndoPlan(
         Optional<UndoRequest> request,
         Differences differences,
         List<DifferingField> conflicts,
         List<String> warnings,
-        boolean risky) {
+        boolean risky,
+        Optional<String> restoreKeys) {
     public UndoPlan {
         conflicts = List.copyOf(conflicts);
         warnings = List.copyOf(warnings);
@@ -28,11 +31,17 @@ public record UndoPlan(
             Differences differences,
             List<DifferingField> conflicts,
             List<String> warnings) {
-        this(Optional.of(request), differences, conflicts, warnings, false);
+        this(Optional.of(request), differences, conflicts, warnings, false, Optional.empty());
     }
 
     public static UndoPlan nothing(String reason) {
-        return new UndoPlan(Optional.empty(), Differences.NONE, List.of(), List.of(reason), false);
+        return new UndoPlan(
+                Optional.empty(),
+                Differences.NONE,
+                List.of(),
+                List.of(reason),
+                false,
+                Optional.empty());
     }
 
     /// Sets the fields of the kind `Undo`, except for its type and metadata.
@@ -43,5 +52,6 @@ public record UndoPlan(
         conflicts.forEach(each -> conflictList.add(each.toJson()));
         warnings.forEach(undo.putArray("warnings")::add);
         undo.put("risky", risky);
+        restoreKeys.ifPresent(path -> undo.put("restoreKeys", path));
     }
 }

@@ -8,6 +8,7 @@ import io.leme.gateway.history.diff.UndoFindings.Fate;
 import io.leme.machinery.codec.schema.SchemaCatalog;
 import io.leme.machinery.meta.GroupVersionKind;
 import io.leme.machinery.meta.GroupVersionResource;
+import io.leme.machinery.meta.ObjectMeta;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,6 +54,9 @@ public final class UndoPlanner {
             if (present == null) {
                 return create(before);
             }
+            if (isLaterNamespace(before, present)) {
+                return onlyKeys(present);
+            }
             return UndoPlan.nothing(
                     isTerminating(present)
                             ? "a deletion can't be stopped; undo it when the object is gone"
@@ -67,6 +71,9 @@ public final class UndoPlanner {
         List<String> warnings = new ArrayList<>();
         ObjectNode manifest = CreationManifest.of(kind.groupKind(), deleted);
         UndoFindings findings = check(deleted, MissingNode.getInstance(), manifest);
+        if (isNamespace()) {
+            findings.restoreKeys(ObjectMeta.of(deleted).name());
+        }
         controllers(deleted)
                 .forEach(each ->
                         warnings.add(
@@ -89,6 +96,31 @@ public final class UndoPlanner {
                         Differences.NONE,
                         List.of(),
                         warnings));
+    }
+
+    private boolean isNamespace() {
+        return resource.groupResource().toString().equals("namespaces");
+    }
+
+    private boolean isLaterNamespace(ObjectNode old, ObjectNode present) {
+        return isNamespace() && !uid(old).equals(uid(present)) && !isTerminating(present);
+    }
+
+    private static void restoreKeysInto(ObjectNode later, UndoFindings findings) {
+        findings.risk("the namespace has been created anew since, and may be another tenant's");
+        findings.restoreKeys(ObjectMeta.of(later).name());
+    }
+
+    /// The request changes nothing, but fails unless the namespace is still the same.
+    private UndoPlan onlyKeys(ObjectNode present) {
+        var findings = new UndoFindings(referents);
+        restoreKeysInto(present, findings);
+        return findings.addTo(
+                new UndoPlan(
+                        UndoRequest.patch(resource, present, present),
+                        Differences.NONE,
+                        List.of(),
+                        List.of()));
     }
 
     private Optional<String> effectOfCreation() {
@@ -126,6 +158,12 @@ public final class UndoPlanner {
         }
         if (kind.groupKind().toString().equals("PersistentVolumeClaim")) {
             new VolumeChecks(findings, present).checkDeletionOfClaim();
+            contents().ifPresent(each -> findings.warn(each + " are deleted with it"));
+        } else {
+            contents().ifPresent(each -> findings.risk(each + " are deleted with it"));
+        }
+        if (isNamespace()) {
+            findings.deleteKeys(ObjectMeta.of(present));
         }
         return findings;
     }
@@ -140,7 +178,6 @@ public final class UndoPlanner {
                         .filter(each -> !each.path().equals(FieldPaths.LAST_APPLIED))
                         .toList();
         List<String> warnings = controllerWarnings(present, "create it again");
-        contents().ifPresent(each -> warnings.add(each + " are deleted with it"));
         return checkDeletion(present)
                 .addTo(
                         new UndoPlan(
@@ -163,6 +200,12 @@ public final class UndoPlanner {
         UndoFindings findings = check(before, present, desired);
         Differences differences =
                 new ObjectDiff(schemas).between(kind, present, desired, DiffLimits.LONG);
+        if (isLaterNamespace(before, present)) {
+            if (differences.isEmpty()) {
+                return onlyKeys(present);
+            }
+            restoreKeysInto(present, findings);
+        }
         if (differences.isEmpty()) {
             return findings.addTo(
                     UndoPlan.nothing(

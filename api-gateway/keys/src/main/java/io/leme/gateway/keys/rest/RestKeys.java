@@ -6,6 +6,7 @@ import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.keys.space.KeyCaller;
+import io.leme.gateway.keys.space.KeyRecovery;
 import io.leme.gateway.keys.space.KeyRequest;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
@@ -28,6 +29,7 @@ import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -69,6 +71,10 @@ record RestKeys(RestTarget target, Request request) {
                                             new KeyRequest(
                                                     KeyRight.DELETE_COLLECTION,
                                                     this::deletePrefix));
+                    case "POST" ->
+                            target.name().isEmpty() && !target.parameters().isEmpty()
+                                    ? new KeyRequest(KeyRight.UPDATE, this::restore)
+                                    : null;
                     default -> null;
                 });
     }
@@ -240,6 +246,26 @@ record RestKeys(RestTarget target, Request request) {
                 .getPrevKvsList()
                 .forEach(kv -> keys.leases().release(kv.getLease()));
         return deleted(result);
+    }
+
+    private Reply restore(NamespaceKeys keys, KeyCaller caller) {
+        target.allow("restore", "continue");
+        String token = target.bytes("continue").orElse(ByteString.EMPTY).toStringUtf8();
+        if (target.number("restore") == 0
+                || token.length() % 2 != 0
+                || !token.matches("\\p{XDigit}*")) {
+            throw ApiErrors.badRequest(
+                    "restore must be a revision, and continue from the page before");
+        }
+        KeyRecovery.Page page =
+                new KeyRecovery(keys, caller, target.number("restore"))
+                        .copy(ByteString.fromHex(token));
+        return KeyJson.reply(json -> {
+            json.number("restored", page.restored()).number("kept", page.kept());
+            if (!page.next().isEmpty()) {
+                json.text("continue", HexFormat.of().formatHex(page.next().toByteArray()));
+            }
+        });
     }
 
     /// An empty prefix is refused, because it may come from a variable that a script has not set.

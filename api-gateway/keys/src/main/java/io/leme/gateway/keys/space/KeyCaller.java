@@ -48,6 +48,13 @@ public final class KeyCaller {
         require(exchange, history());
     }
 
+    /// An earlier namespace of the same name may have been another tenant's, so its keys need the
+    /// right in all namespaces.
+    void requireEarlierNamespace() {
+        requireHistory();
+        require(exchange, KeyRight.LIST.action(""));
+    }
+
     boolean mayReadHistory() {
         return isAllowed(exchange, history());
     }

@@ -1,6 +1,5 @@
 package io.leme.gateway.keys.space;
 
-import io.leme.wire.rpc.PutRequest;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.leme.client.error.StoreException;
@@ -18,6 +17,7 @@ import io.leme.machinery.workqueue.WorkQueue;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import java.time.Duration;

@@ -1,9 +1,5 @@
 package io.leme.gateway.keys.space;
 
-import io.leme.machinery.meta.option.ListOptions;
-import java.util.Optional;
-import java.util.Set;
-import java.util.List;
 import com.google.protobuf.ByteString;
 import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorReason;
@@ -11,6 +7,10 @@ import io.leme.client.error.StoreException;
 import io.leme.client.grpc.convert.ByteStringConverter;
 import io.leme.client.kv.ByteSequence;
 import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.machinery.meta.option.ListOptions;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Brings the leases of all namespaces back to a saved state, during the reset of a test cluster.

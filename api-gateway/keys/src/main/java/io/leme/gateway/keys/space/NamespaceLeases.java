@@ -72,6 +72,14 @@ public final class NamespaceLeases {
         return grant(LeaseGrantRequest.newBuilder().setTTL(seconds).build(), IMPLICIT, caller);
     }
 
+    /// Grants a lease like the one of a record, unless the namespace has that ID.
+    void grantLike(String earlier, long id, KeyCaller caller) {
+        if (record(id).getKvsCount() == 0) {
+            var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(secondsIn(earlier));
+            var _ = grant(request.build(), earlier.endsWith(IMPLICIT) ? IMPLICIT : "", caller);
+        }
+    }
+
     private LeaseGrantResponse grant(LeaseGrantRequest request, String mark, KeyCaller caller) {
         long id =
                 request.getID() != 0

@@ -94,6 +94,21 @@ public final class KeyCalls {
         return read(KVGrpc.getRangeMethod(), request);
     }
 
+    /// Lowers the limit of the request until the page fits, or has one key.
+    public RangeResponse page(RangeRequest.Builder request, int maxBytes) {
+        while (true) {
+            try {
+                return read(
+                        KVGrpc.getRangeMethod(),
+                        request.build(),
+                        request.getLimit() == 1 ? Integer.MAX_VALUE : maxBytes);
+            } catch (StoreException failure) {
+                long bytes = ResponseLimit.exceededBy(failure, maxBytes).orElseThrow(() -> failure);
+                request.setLimit(Math.max(1, request.getLimit() * maxBytes / bytes / 2));
+            }
+        }
+    }
+
     /// Runs a transaction.
     ///
     /// @param operation the part of it that decides whether it writes and how much it returns

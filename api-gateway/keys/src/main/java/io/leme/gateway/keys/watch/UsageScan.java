@@ -1,13 +1,10 @@
 package io.leme.gateway.keys.watch;
 
-import io.leme.client.error.StoreException;
-import io.leme.client.grpc.channel.ResponseLimit;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.wire.kv.KeyValue;
-import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import java.util.function.LongConsumer;
@@ -24,7 +21,7 @@ record UsageScan(KeyCalls store, SpaceLayout layout, long revision, LongConsumer
         RangeRequest.Builder request =
                 Operations.prefix(layout.space()).setRevision(revision).setLimit(FIRST_PAGE_KEYS);
         while (true) {
-            RangeResponse page = page(request);
+            RangeResponse page = store.page(request, PAGE_BYTES);
             for (KeyValue kv : page.getKvsList()) {
                 KeyAmounts each = layout.usage(kv.getKey(), kv.getValue().size());
                 sizes.accept(each.bytes());
@@ -36,22 +33,6 @@ record UsageScan(KeyCalls store, SpaceLayout layout, long revision, LongConsumer
             request.setKey(page.getKvsList().getLast().getKey().concat(SpaceLayout.NO_END));
             if (page.getSerializedSize() < PAGE_BYTES / 4) {
                 request.setLimit(2 * request.getLimit());
-            }
-        }
-    }
-
-    /// Lowers the limit of the request until the page fits.
-    private RangeResponse page(RangeRequest.Builder request) {
-        while (true) {
-            try {
-                return store.read(
-                        KVGrpc.getRangeMethod(),
-                        request.build(),
-                        request.getLimit() == 1 ? Integer.MAX_VALUE : PAGE_BYTES);
-            } catch (StoreException failure) {
-                long bytes =
-                        ResponseLimit.exceededBy(failure, PAGE_BYTES).orElseThrow(() -> failure);
-                request.setLimit(Math.max(1, request.getLimit() * PAGE_BYTES / bytes / 2));
             }
         }
     }

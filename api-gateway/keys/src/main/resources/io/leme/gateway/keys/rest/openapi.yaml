@@ -75,12 +75,12 @@ paths:
   /kv/{namespace}/:
     parameters:
       - $ref: '#/components/parameters/namespace'
-      - {name: prefix, in: query, description: Selects the keys that begin with it., schema: {type: string}}
       - $ref: '#/components/parameters/timeout'
     get:
       operationId: listKeys
       summary: Lists keys in the order of their bytes, or watches them.
       parameters:
+        - {name: prefix, in: query, description: Selects the keys that begin with it., schema: {type: string}}
         - {name: limit, in: query, description: The most keys of a page., schema: {type: integer, minimum: 0}}
         - {name: continue, in: query, description: From the page before. All pages have one revision., schema: {type: string}}
         - {name: keysOnly, in: query, description: Leaves out the values., schema: {type: boolean}}
@@ -109,9 +109,29 @@ paths:
       operationId: deleteKeys
       summary: Deletes all keys with a prefix, in one revision.
       parameters:
+        - {name: prefix, in: query, description: Selects the keys that begin with it., schema: {type: string}}
         - {name: all, in: query, description: Needed instead of an empty prefix., schema: {type: boolean}}
       responses:
         '200': {$ref: '#/components/responses/Deleted'}
+        default: {$ref: '#/components/responses/Error'}
+    post:
+      operationId: restoreKeys
+      summary: Copies one page of the keys that a namespace of this name had, unless they exist.
+      parameters:
+        - {name: restore, in: query, required: true, description: The revision to copy from., schema: {type: integer, minimum: 1}}
+        - {name: continue, in: query, description: From the page before., schema: {type: string}}
+      responses:
+        '200':
+          description: The page is written.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [restored, kept]
+                properties:
+                  restored: {type: integer, format: int64}
+                  kept: {type: integer, format: int64, description: The keys that existed already.}
+                  continue: {type: string, description: Absent after the last page.}
         default: {$ref: '#/components/responses/Error'}
   /txn/{namespace}:
     parameters:
