@@ -64,7 +64,15 @@ abstract class KeyCommand {
                             ? "name one key, or one prefix with --prefix ('' for all keys)"
                             : "the key is empty");
         }
-        this.key = EscapedBytes.parse(words.getFirst());
+        this.key = EscapedBytes.parse(wellFormed(words.getFirst(), "write its bytes as \\xNN"));
+    }
+
+    /// The JVM has replaced each byte of an argument that is not UTF-8 by U+FFFD.
+    static String wellFormed(String argument, String remedy) {
+        if (argument.contains("\uFFFD")) {
+            throw new UsageException("an argument is not UTF-8, or has U+FFFD: " + remedy);
+        }
+        return argument;
     }
 
     /// A variable alone does not divert a line from a kubeconfig, because `pods` is a valid key

@@ -29,7 +29,11 @@ final class KeyPutCommand extends KeyWriteCommand {
     @Override
     void run(SelectedKeys keys) {
         ByteSequence value =
-                line.operands().size() > 1 ? ByteSequence.utf8(line.operands().get(1)) : input();
+                line.operands().size() > 1
+                        ? ByteSequence.utf8(
+                                wellFormed(
+                                        line.operands().get(1), "send the value to standard input"))
+                        : input();
         Kv kv = keys.client().kv();
         LeaseGrant lease =
                 ttlSeconds > 0 ? keys.client().leases().grant(ttlSeconds) : new LeaseGrant(0, 0);

@@ -5,6 +5,7 @@ import io.leme.client.history.Change;
 import io.leme.client.history.Moment;
 import io.leme.client.kv.ByteSequence;
 import io.leme.common.cli.CommandLine;
+import io.leme.common.cli.UsageException;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.key.EscapedBytes;
@@ -28,6 +29,10 @@ final class KeyUndoCommand extends KeyCommand {
 
     KeyUndoCommand(CommandLine line, Terminal terminal) {
         super(line, terminal);
+        // Scripts always pass --yes, and an unset variable gives the empty prefix too.
+        if (key.isEmpty() && yes && !force && !dryRun) {
+            throw new UsageException("the empty prefix reverts all keys, so --yes needs --force");
+        }
     }
 
     @Override

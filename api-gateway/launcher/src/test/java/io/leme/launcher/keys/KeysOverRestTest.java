@@ -12,6 +12,7 @@ import io.leme.client.kv.RangeOptions;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.List;
@@ -305,6 +306,13 @@ class KeysOverRestTest {
                 "{'iff': [], 'then': [PUT]}",
                 "{'then': [PUT], 'then': []}",
                 "{'then': [PUT]} x",
+                "{'then': [PUT], 'else': [{'delete': {'prefix': ''}}]}",
+                "{'then': [PUT], 'else': [{'delete': {'prefixBase64': ''}}]}",
+                "{'then': [PUT], 'else': [{'delete': {'prefix': null}}]}",
+                "{'then': [PUT], 'else': [{'delete': {'key': ''}}]}",
+                "{'then': [PUT], 'else': [{'delete': {'all': false}}]}",
+                "{'then': [{'put': {'key': 'a\\ud800', 'value': ''}}]}",
+                "{'then': [{'put': {'key': 'a', 'value': '\\udc00'}}]}",
                 "{'if': [{'key': 'a'}], 'then': [PUT]}",
                 "{'if': {}, 'then': [PUT]}",
                 "{'if': [{'key': 'a', 'is': '>=', 'version': 0}], 'then': [PUT]}",
@@ -319,6 +327,32 @@ class KeysOverRestTest {
 
         assertThat(cluster.admin("POST", "/txn/" + namespace, body).statusCode()).isEqualTo(400);
         assertThat(cluster.get(keys).path("items")).isEmpty();
+    }
+
+    @Test
+    void allKeysAreDeletedOnlyByName() throws Exception {
+        cluster.put(keys + "a", "");
+        String txn = "{\"then\": [{\"delete\": {\"all\": true}}]}";
+
+        assertThat(cluster.admin("DELETE", keys + "?all=", "").statusCode()).isEqualTo(400);
+        assertThat(cluster.admin("POST", "/txn/" + namespace, txn).body())
+                .contains("\"deleted\":1");
+    }
+
+    @Test
+    void aTransactionThatIsNotUtf8IsRefused() throws Exception {
+        String overlong = "{\"then\": [{\"put\": {\"key\": \"a\", \"value\": \"À¯\"}}]}";
+        var body = HttpRequest.BodyPublishers.ofString(overlong, StandardCharsets.ISO_8859_1);
+
+        assertThat(
+                        cluster.http()
+                                .send(
+                                        cluster.request(KeyCluster.ROOT, "/txn/" + namespace)
+                                                .POST(body)
+                                                .build(),
+                                        HttpResponse.BodyHandlers.ofString())
+                                .body())
+                .contains("must be UTF-8");
     }
 
     @Test

@@ -242,6 +242,13 @@ class KeyCommandsTest {
     }
 
     @Test
+    void argumentsThatAScriptHasLostAreRefused() {
+        assertThat(terminal.failure("undo  --prefix -y")).contains("the empty prefix");
+        assertThat(terminal.failure("kv put /a\uFFFD x")).contains("not UTF-8");
+        assertThat(terminal.failure("kv put /a \uFFFD")).contains("not UTF-8");
+    }
+
+    @Test
     void aFollowedLogPrintsEachChangeOnceAndInOrder() {
         putMany("/tail/", 3);
 

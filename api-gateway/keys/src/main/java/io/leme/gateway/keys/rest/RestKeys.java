@@ -268,23 +268,29 @@ record RestKeys(RestTarget target, Request request) {
         });
     }
 
-    /// An empty prefix is refused, because it may come from a variable that a script has not set.
     private Reply deletePrefix(NamespaceKeys keys, KeyCaller caller) {
         target.allow("prefix", "all");
         ByteString prefix = target.bytes("prefix").orElse(ByteString.EMPTY);
-        if (prefix.isEmpty() != target.flag("all") || !conditions(prefix).isEmpty()) {
+        if (!conditions(prefix).isEmpty()) {
+            throw ApiErrors.badRequest("the deletion of several keys takes no condition");
+        }
+        boolean all = target.flag("all") && !target.bytes("all").orElseThrow().isEmpty();
+        return deleted(keys.run(deletion(prefix, all), caller));
+    }
+
+    /// Every deletion of several keys over REST. An empty prefix is refused, because it may come
+    /// from a variable that a script has not set.
+    static RequestOp deletion(ByteString prefix, boolean all) {
+        if (prefix.isEmpty() != all) {
             throw ApiErrors.badRequest(
-                    "to delete several keys, give either a prefix or all=1, and no condition");
+                    "to delete several keys, give either a prefix that is not empty, or all=1 (in a transaction, \"all\": true)");
         }
         RangeRequest.Builder range = Operations.prefix(prefix);
-        return deleted(
-                keys.run(
-                        Operations.of(
-                                DeleteRangeRequest.newBuilder()
-                                        .setKey(range.getKey())
-                                        .setRangeEnd(range.getRangeEnd())
-                                        .build()),
-                        caller));
+        return Operations.of(
+                DeleteRangeRequest.newBuilder()
+                        .setKey(range.getKey())
+                        .setRangeEnd(range.getRangeEnd())
+                        .build());
     }
 
     private static Reply deleted(NamespaceKeys.Result result) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
 import io.leme.client.error.ErrorReason;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
@@ -19,12 +20,11 @@ import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.wire.rpc.Compare;
-import io.leme.wire.rpc.DeleteRangeRequest;
-import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -121,6 +121,9 @@ final class RestTxn {
 
     /// The parser's message would quote values.
     private static JsonNode parse(byte[] body) {
+        if (!UnsafeByteOperations.unsafeWrap(body).isValidUtf8()) {
+            throw ApiErrors.badRequest("the body must be UTF-8; send other bytes in base64");
+        }
         try {
             JsonNode tree = STRICT.readTree(body);
             if (tree != null && tree.isObject()) {
@@ -200,18 +203,19 @@ final class RestTxn {
             String _ = oneOf(arguments, "value", "valueBase64");
             return Operations.put(key(arguments), bytes(arguments, "value"), lease(arguments));
         }
-        String[] names = {"key", "keyBase64", "prefix", "prefixBase64"};
-        RangeRequest.Builder range =
-                oneOf(arguments.only(names), names).startsWith("key")
-                        ? RangeRequest.newBuilder().setKey(bytes(arguments, "key"))
-                        : Operations.prefix(bytes(arguments, "prefix"));
+        String[] names = {"key", "keyBase64", "prefix", "prefixBase64", "all"};
+        if (oneOf(arguments.only(names), names).startsWith("key")) {
+            ByteString key = bytes(arguments, "key");
+            return verb.equals("get") ? Operations.get(key) : Operations.delete(key);
+        }
+        ByteString prefix = bytes(arguments, "prefix");
+        StrictField all = arguments.at("all");
+        if (all.isPresent() && !all.value().booleanValue()) {
+            all.invalid("must be true");
+        }
         return verb.equals("get")
-                ? Operations.of(range.build())
-                : Operations.of(
-                        DeleteRangeRequest.newBuilder()
-                                .setKey(range.getKey())
-                                .setRangeEnd(range.getRangeEnd())
-                                .build());
+                ? Operations.of(Operations.prefix(prefix).build())
+                : RestKeys.deletion(prefix, all.isPresent());
     }
 
     /// The name of the one field of these that an object has.
@@ -230,10 +234,14 @@ final class RestTxn {
 
     private static ByteString bytes(StrictField parent, String name) {
         StrictField encoded = parent.at(name + KeyJson.BASE64);
+        String text = parent.at(name).text();
+        if (!StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
+            parent.at(name).invalid("must be valid Unicode, without half of a surrogate pair");
+        }
         try {
             return encoded.isPresent()
                     ? ByteString.copyFrom(Base64.getDecoder().decode(encoded.text()))
-                    : ByteString.copyFromUtf8(parent.at(name).text());
+                    : ByteString.copyFromUtf8(text);
         } catch (IllegalArgumentException _) {
             encoded.invalid("must be base64");
             return ByteString.EMPTY;

@@ -386,3 +386,4 @@ components:
         keyBase64: {type: string, format: byte}
         prefix: {type: string}
         prefixBase64: {type: string, format: byte}
+        all: {type: boolean, enum: [true], description: A deletion needs it instead of an empty prefix.}

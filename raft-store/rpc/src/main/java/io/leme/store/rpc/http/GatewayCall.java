@@ -78,6 +78,9 @@ record GatewayCall<ReqT, RespT>(
     ///
     /// @throws IOException when it has anything else, or too many
     List<ReqT> parse(ByteString body) throws IOException {
+        if (!body.isValidUtf8()) {
+            throw new IOException("invalid JSON: the body is not UTF-8");
+        }
         List<ReqT> messages = new ArrayList<>();
         try (var texts = JSON.readerFor(JsonNode.class).<JsonNode>readValues(body.newInput())) {
             while (texts.hasNextValue()) {

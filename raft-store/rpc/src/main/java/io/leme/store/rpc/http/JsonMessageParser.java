@@ -11,6 +11,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,7 @@ final class JsonMessageParser {
         }
         Descriptor type = prototype.getDescriptorForType();
         require(json, type, JsonMessageParser::isTooLong);
+        require(json, type, JsonMessageParser::hasLoneSurrogate);
         Message.Builder builder = prototype.newBuilderForType();
         try {
             PARSER.merge(json.toString(), builder);
@@ -130,6 +132,13 @@ final class JsonMessageParser {
         return largeExponent || number.length() > MAX_NUMBER_LENGTH;
     }
 
+    /// Protobuf would encode it as `?`, so that different names or passwords became the same. Its
+    /// parser also takes a string that is alone in an array.
+    private static boolean hasLoneSurrogate(JsonNode value, FieldDescriptor field) {
+        return field.getJavaType() == JavaType.STRING
+                && !StandardCharsets.UTF_8.newEncoder().canEncode(value.toString());
+    }
+
     private static boolean isRefusedAlone(JsonNode value, FieldDescriptor field) {
         ObjectNode alone = JsonNodeFactory.instance.objectNode();
         alone.set(field.getName(), field.isRepeated() ? alone.arrayNode().add(value) : value);
@@ -144,7 +153,7 @@ final class JsonMessageParser {
     private static String expected(FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case BYTE_STRING -> "a string in base64";
-            case STRING -> "a string";
+            case STRING -> "a string of valid Unicode";
             case BOOLEAN -> "true or false";
             case INT, LONG, FLOAT, DOUBLE ->
                     "a number of type " + field.getType().name().toLowerCase(Locale.ROOT);
