@@ -172,6 +172,7 @@
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway.history"/>
     <allow class="io.leme.gateway.admission.pod.PodReferences"/>
+    <allow class="io.leme.gateway.audit.AuditedObject"/>
     <allow class="io.leme.gateway.audit.RequestAudit"/>
     <allow pkg="io.leme.gateway.authz" exact-match="true"/>
     <allow pkg="io.leme.gateway.http" exact-match="true"/>

@@ -25,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /// Collects the data of one request that its audit level requires, and records its events.
 ///
@@ -33,6 +34,7 @@ public final class RequestAudit {
     /// Kubernetes annotates the requests that take longer.
     private static final Duration SLOW = Duration.ofMillis(500);
 
+    private static final int OK = 200;
     private static final int INTERNAL_ERROR = 500;
 
     /// A list is in memory as a growing buffer, its copy, that without managed fields, and a line.
@@ -78,6 +80,38 @@ public final class RequestAudit {
                             AuditLevel.REQUEST, scope.omitStages(), scope.omitManagedFields());
             annotations.setLevel(AuditLevel.REQUEST);
         }
+    }
+
+    /// Audits a read that this request makes for its caller, as the policy would audit an ordinary
+    /// request for it. The events have the ID and the URI of this request, and no objects.
+    ///
+    /// @throws ApiException InternalError, before the read, if a strict backend has not stored the
+    ///   event
+    public <T> T auditRead(String verb, AuditedObject target, Supplier<T> read) {
+        var audit =
+                new RequestAudit(
+                        trail,
+                        new AuditedRequest(
+                                request.id(),
+                                request.uri(),
+                                request.path(),
+                                verb,
+                                Optional.of(target),
+                                request.sourceIps(),
+                                request.userAgent(),
+                                false));
+        audit.impersonation = impersonation;
+        audit.receive(user.orElseThrow());
+        T result;
+        try {
+            result = read.get();
+        } catch (RuntimeException failure) {
+            audit.fail(failure);
+            throw failure;
+        }
+        audit.respond(OK);
+        audit.complete();
+        return result;
     }
 
     public AuditAnnotations annotations() {

@@ -148,19 +148,16 @@ final class ChangeListReader {
                         selector.heartbeat()
                                 .map(wanted -> wanted == versions.isHeartbeat())
                                 .orElse(true))
-                .ifPresent(versions ->
-                        add(
-                                ApiObject.own(
-                                                ChangeJson.of(
-                                                        sources,
-                                                        change,
-                                                        versions,
-                                                        DiffLimits.SHORT),
-                                                revision)
-                                        .textOnly()));
+                .ifPresent(versions -> add(change, versions));
     }
 
-    private void add(ApiObject item) {
+    private void add(Change change, ObjectVersions versions) {
+        keys.reveal(versions);
+        ApiObject item =
+                ApiObject.own(
+                                ChangeJson.of(sources, change, versions, DiffLimits.SHORT),
+                                change.position().revision())
+                        .textOnly();
         RequestMemory.charge(item.jsonLength());
         responseBytes += item.jsonLength();
         items.add(item);

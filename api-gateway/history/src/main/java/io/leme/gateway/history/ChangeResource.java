@@ -7,6 +7,7 @@ import io.leme.client.history.Locator;
 import io.leme.client.history.Position;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
+import io.leme.client.kv.RangeResult;
 import io.leme.gateway.history.diff.DiffLimits;
 import io.leme.gateway.history.diff.Referent;
 import io.leme.gateway.history.diff.Referents;
@@ -115,16 +116,22 @@ final class ChangeResource implements Resource {
     private Visible find(String name) {
         var rights = new ReadRights(HistoryCaller.current(), sources);
         var layout = new RegistryKeys(sources);
-        return position(name)
-                .flatMap(position -> changeAt(position, layout))
-                .flatMap(change ->
-                        layout.parse(change.event().kv().key().toUtf8())
-                                .filter(key ->
-                                        change.position().revision()
-                                                >= rights.ofObject(key.resource(), key.name()))
-                                .flatMap(key -> ObjectVersions.of(sources, key, change.event()))
-                                .map(versions -> new Visible(change, versions)))
-                .orElseThrow(() -> ApiErrors.notFound(definition.resource().groupResource(), name));
+        Visible found =
+                position(name)
+                        .flatMap(position -> changeAt(position, layout))
+                        .flatMap(change ->
+                                layout.parse(change.event().kv().key().toUtf8())
+                                        .filter(key ->
+                                                change.position().revision()
+                                                        >= rights.ofObject(
+                                                                key.resource(), key.name()))
+                                        .flatMap(key ->
+                                                ObjectVersions.of(sources, key, change.event()))
+                                        .map(versions -> new Visible(change, versions)))
+                        .orElseThrow(() ->
+                                ApiErrors.notFound(definition.resource().groupResource(), name));
+        rights.caller().reveals(found.versions(), true);
+        return found;
     }
 
     private static Optional<Position> position(String name) {
@@ -222,11 +229,16 @@ final class ChangeResource implements Resource {
             }
             String prefix = sources.keysOf().apply(namespace.uid());
             KeyRange range = KeyRange.prefix(ByteSequence.utf8(prefix));
+            RangeResult first =
+                    rights.caller()
+                            .audited(
+                                    ReadRights.list(KEYS.groupResource(), namespace.name()),
+                                    KEYS.version(),
+                                    () -> new StoreHistory(sources).keys(range, 0, limit));
             return Optional.of(
-                    new StoreHistory(sources)
-                            .keys(range, 0, limit).kvs().stream()
-                                    .map(each -> each.key().toUtf8().substring(prefix.length()))
-                                    .toList());
+                    first.kvs().stream()
+                            .map(each -> each.key().toUtf8().substring(prefix.length()))
+                            .toList());
         }
 
         private Optional<Resource> served(Referent referent) {
@@ -249,7 +261,16 @@ final class ChangeResource implements Resource {
                     referent.name());
         }
 
-        private static Lookup read(Resource resource, Referent referent) {
+        private Lookup read(Resource resource, Referent referent) {
+            GroupVersionResource type = resource.definition().resource();
+            return rights.caller()
+                    .audited(
+                            ReadRights.get(type.groupResource(), name(resource, referent)),
+                            type.version(),
+                            () -> lookUp(resource, referent));
+        }
+
+        private static Lookup lookUp(Resource resource, Referent referent) {
             try {
                 ObjectNode object = ChangeResource.objectIn(resource, name(resource, referent));
                 return object == null ? new Lookup.Absent() : new Lookup.Found(object);

@@ -194,6 +194,7 @@ final class NetChanges {
                 && versions.type() == ObjectVersions.Type.MODIFIED) {
             return;
         }
+        keys.reveal(versions);
         ObjectNode item = JsonNodeFactory.instance.objectNode();
         versions.describe(sources, item);
         differences.writeTo(item);

@@ -49,6 +49,12 @@ record PastObjects(HistorySources sources, InstantSource clock, Handler routes) 
         }
         MomentName name = MomentName.parse(info.name());
         RequestInfo.OfResource read = ordinaryRead(info, exchange.request().query());
+        return caller.audited(
+                action(read), read.version(), () -> answer(exchange, read, name, caller));
+    }
+
+    private Reply answer(
+            Exchange exchange, RequestInfo.OfResource read, MomentName name, HistoryCaller caller) {
         Action.OnResource action = action(read);
         if (!caller.may(action)) {
             throw caller.refusal(action);

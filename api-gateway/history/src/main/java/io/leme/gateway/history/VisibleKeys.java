@@ -71,6 +71,11 @@ final class VisibleKeys {
                 : rights.ofObject(resource, new NamespacedName(namespace, selection.name()));
     }
 
+    /// To be called for each object before it is added to the response.
+    void reveal(ObjectVersions object) {
+        rights.caller().reveals(object, !selection.name().isEmpty());
+    }
+
     /// Ranges that hold all those keys, in order.
     ///
     /// @throws ApiException if the selection names a resource that has no history, or objects of
@@ -123,13 +128,20 @@ final class VisibleKeys {
     private void explainAbsence(RegistryKeys.Prefix prefix) {
         sources.requireInMainStore(prefix.resource());
         String namespace = selection.namespace().orElse("");
-        Action read =
+        Action.OnResource read =
                 selection.name().isEmpty()
                         ? ReadRights.list(prefix.resource(), namespace)
                         : ReadRights.get(
                                 prefix.resource(), new NamespacedName(namespace, selection.name()));
         if (isInScope(prefix) && !rights.caller().may(read)) {
-            throw rights.caller().refusal(read);
+            var _ =
+                    rights.caller()
+                            .audited(
+                                    read,
+                                    "",
+                                    () -> {
+                                        throw rights.caller().refusal(read);
+                                    });
         }
     }
 

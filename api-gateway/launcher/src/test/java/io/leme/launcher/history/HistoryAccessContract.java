@@ -201,6 +201,22 @@ abstract class HistoryAccessContract extends ConsoleAccessContract {
         assertThat(gateway.auditLog())
                 .contains(change + "/undo", "/objects" + secrets + "/a")
                 .doesNotContain(PASSWORD);
+        for (String read :
+                List.of(
+                        "changes\\?.*\"verb\":\"list",
+                        "comparisons\",\"verb\":\"list",
+                        "\\.0\",\"verb\":\"get",
+                        "/undo\",\"verb\":\"get",
+                        "/secrets\",\"verb\":\"list",
+                        "/secrets/a\",\"verb\":\"get")) {
+            assertThat(gateway.auditLog())
+                    .containsPattern(
+                            "\"level\":\"Metadata\".*"
+                                    + GROUP
+                                    + ".*"
+                                    + read
+                                    + ".*\"resource\":\"secrets\",\"namespace\":\"vault\"");
+        }
         var stored =
                 ChangesQuery.of(KeyRange.prefix(ByteSequence.utf8("/registry/secrets/vault/")));
         assertThat(gateway.store().history().changes(stored).changes())
