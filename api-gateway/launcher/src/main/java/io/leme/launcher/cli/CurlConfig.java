@@ -7,7 +7,8 @@ import io.leme.machinery.pki.IdentityFiles;
 /// The options with which `curl -K FILE` reaches both APIs of `leme up` as the administrator.
 ///
 /// Each call has to name the file, because `CURL_HOME` and `CURL_CA_BUNDLE` would apply to all
-/// hosts. It has no token, which curl would send to any host.
+/// hosts. It has no token, which curl would send to any host. An error of the server fails curl,
+/// because a script would otherwise take its `Status` for a value.
 final class CurlConfig {
     private CurlConfig() {}
 
@@ -24,6 +25,7 @@ final class CurlConfig {
                 cert = %s
                 key = %s
                 noproxy = %s
+                fail-with-body
                 no-buffer
                 silent
                 show-error

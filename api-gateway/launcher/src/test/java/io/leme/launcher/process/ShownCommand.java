@@ -59,8 +59,11 @@ record ShownCommand(String line, List<String> output) {
         return output.contains(INTERRUPT);
     }
 
-    boolean fails() {
-        return !output.isEmpty() && output.getFirst().startsWith("Error");
+    int exitCode() {
+        if (output.stream().anyMatch(each -> each.contains("curl: (22)"))) {
+            return 22;
+        }
+        return !output.isEmpty() && output.getFirst().startsWith("Error") ? 1 : 0;
     }
 
     /// Whether the page shows this output. A server may log more after it.

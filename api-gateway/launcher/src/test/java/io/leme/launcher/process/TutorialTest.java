@@ -138,7 +138,7 @@ class TutorialTest {
         Job job = shell.start(command.line());
         int code = job.exitCode();
         assertShows(command, job.output());
-        assertThat(code).as("exit code of %s", command.line()).isEqualTo(command.fails() ? 1 : 0);
+        assertThat(code).as("exit code of %s", command.line()).isEqualTo(command.exitCode());
     }
 
     private static Job startAndAwaitOutput(TutorialShell shell, ShownCommand command)
