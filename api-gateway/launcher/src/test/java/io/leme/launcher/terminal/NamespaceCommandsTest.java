@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The commands on keys against the gateway of `leme up`. Each test has keys of its own.
 @Tag("server")
@@ -86,6 +88,22 @@ class NamespaceCommandsTest {
         plain.output("put /chosen 2");
         assertThat(value("default//chosen")).isEqualTo("2");
         assertThat(plain.output("get /chosen -o raw")).isEqualTo("2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv list", "log --keys --prefix a", "get namespaces"})
+    void theServerHasToProveTheNameOfTheKubeconfig(String command) throws Exception {
+        String config = Files.readString(folder.resolve("leme-data/kubeconfig"));
+        for (String name : List.of("kubernetes", "other.example")) {
+            Path file = folder.resolve("leme-data/" + name);
+            Files.writeString(
+                    file,
+                    config.replace(
+                            "    server:", "    tls-server-name: " + name + "\n    server:"));
+
+            assertThat(new TestTerminal(folder).run(command + " --kubeconfig " + file).code())
+                    .isEqualTo(name.equals("kubernetes") ? 0 : 1);
+        }
     }
 
     @Test

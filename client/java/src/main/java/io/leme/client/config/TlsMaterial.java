@@ -18,11 +18,14 @@ import org.jspecify.annotations.Nullable;
 ///   PKCS #1 or SEC 1, not encrypted; set if and only if `certificateChain` is
 /// @param trustManager verifies servers, with their host names, in place of
 ///   `certificateAuthorities`; null for the rules of the JDK
+/// @param serverName that servers are asked for and have to prove; null for the host of each
+///   endpoint
 public record TlsMaterial(
         @Nullable Path certificateAuthorities,
         @Nullable Path certificateChain,
         @Nullable Path privateKey,
-        @Nullable X509ExtendedTrustManager trustManager) {
+        @Nullable X509ExtendedTrustManager trustManager,
+        @Nullable String serverName) {
     public TlsMaterial {
         if (certificateAuthorities != null && trustManager != null) {
             throw new IllegalArgumentException(
@@ -32,6 +35,15 @@ public record TlsMaterial(
             throw new IllegalArgumentException(
                     "a certificate requires its key, and a key its certificate");
         }
+    }
+
+    /// Expects the host of each endpoint in its certificate.
+    public TlsMaterial(
+            @Nullable Path certificateAuthorities,
+            @Nullable Path certificateChain,
+            @Nullable Path privateKey,
+            @Nullable X509ExtendedTrustManager trustManager) {
+        this(certificateAuthorities, certificateChain, privateKey, trustManager, null);
     }
 
     /// Verifies servers by the rules of the JDK.
@@ -55,6 +67,10 @@ public record TlsMaterial(
     /// Adds a client certificate.
     public TlsMaterial withIdentity(Path newCertificateChain, Path newPrivateKey) {
         return new TlsMaterial(
-                certificateAuthorities, newCertificateChain, newPrivateKey, trustManager);
+                certificateAuthorities,
+                newCertificateChain,
+                newPrivateKey,
+                trustManager,
+                serverName);
     }
 }

@@ -66,7 +66,10 @@ public final class GatewayKeys {
         var security = server.isSecure() ? Endpoint.Security.TLS : Endpoint.Security.PLAIN;
         builder.endpoints(List.of(new Endpoint(server.host(), server.port(), security)))
                 .observer((_, _) -> call);
-        var tls = new TlsMaterial(null, null, null, ClientTls.trustManager(cluster.authorities()));
+        String name = cluster.serverName().isEmpty() ? null : cluster.serverName();
+        var tls =
+                new TlsMaterial(
+                        null, null, null, ClientTls.trustManager(cluster.authorities()), name);
         Optional<Identity> identity = user.identity().get();
         try {
             return identity.isPresent()

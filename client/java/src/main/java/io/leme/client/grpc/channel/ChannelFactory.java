@@ -161,6 +161,12 @@ final class ChannelFactory implements AutoCloseable {
     /// and a request would wait while its loop reads a large response.
     private NettyChannelBuilder builder(Endpoint endpoint, Lane lane) {
         NettyChannelBuilder builder = builder(endpoint);
+        TlsMaterial tls = settings.tls();
+        String name = tls == null ? null : tls.serverName();
+        if (name != null) {
+            builder.overrideAuthority(
+                    new Endpoint(name, endpoint.port(), endpoint.security()).authority());
+        }
         if (lane == Lane.RANGES) {
             builder.idleTimeout(RANGES_IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
