@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { sendUndo } from "../../main/typescript/api/undo";
 import { ScriptedGateway } from "./scripted-gateway";
 
-const body = { metadata: { name: "shop" } };
+const body = { metadata: { name: "shop", resourceVersion: "1" } };
 const plan = {
   request: { method: "POST", path: "/api/v1/namespaces", body },
   restoreKeys: "/kv/shop/?restore=7",
@@ -13,7 +13,10 @@ test("an undo restores keys page by page, and says so if it stops", async (conte
   const gateway = new ScriptedGateway(context);
   const failed = assert.rejects(sendUndo("8.0", plan), /incomplete: not all keys.*quota/);
   await gateway.answer({}, Response.json(plan));
-  await gateway.answer({ fieldManager: "leme-console" }, Response.json(body));
+  await gateway.answer(
+    { fieldManager: "leme-console" },
+    Response.json({ metadata: { name: "shop", resourceVersion: "2" } }),
+  );
   await gateway.answer({ restore: "7", continue: null }, Response.json({ continue: "61" }));
   await gateway.answer({ continue: "61" }, Response.json({ message: "quota" }, { status: 403 }));
   await failed;

@@ -75,7 +75,7 @@ function altered(path: string, sent: unknown, stored: unknown): string[] {
   if (typeof sent !== "object" || sent === null) return sent === (stored ?? null) ? [] : [path];
   const fields = (stored ?? {}) as Record<string, unknown>;
   return Object.entries(sent)
-    .filter(([name]) => name !== "managedFields" && name !== "generation")
+    .filter(([name]) => !["managedFields", "generation", "resourceVersion"].includes(name))
     .flatMap(([name, value]) => altered(path ? `${path}.${name}` : name, value, fields[name]));
 }
 

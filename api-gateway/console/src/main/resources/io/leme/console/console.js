@@ -2334,7 +2334,7 @@ function altered(path, sent, stored) {
   }
   if (typeof sent !== "object" || sent === null) return sent === (stored ?? null) ? [] : [path];
   const fields = stored ?? {};
-  return Object.entries(sent).filter(([name]) => name !== "managedFields" && name !== "generation").flatMap(([name, value]) => altered(path ? `${path}.${name}` : name, value, fields[name]));
+  return Object.entries(sent).filter(([name]) => !["managedFields", "generation", "resourceVersion"].includes(name)).flatMap(([name, value]) => altered(path ? `${path}.${name}` : name, value, fields[name]));
 }
 async function planUndo(change, signal) {
   const text = await (await send(`${changePath(change)}/undo`, { signal })).text();

@@ -19,6 +19,7 @@ import io.leme.machinery.meta.TextList;
 import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// `leme undo`: shows a plan, validates it in a server dry run, asks for confirmation and applies
@@ -26,6 +27,9 @@ import java.util.stream.Stream;
 final class UndoCommand extends ApiCommand {
     /// An object whose status changes all the time may need several.
     private static final int MAX_ATTEMPTS = 10;
+
+    private static final Set<String> SET_BY_SERVER =
+            Set.of("managedFields", "generation", "resourceVersion");
 
     private static final String NO_OBJECT = "name an object, such as deploy/web, or a --change";
 
@@ -146,9 +150,7 @@ final class UndoCommand extends ApiCommand {
     private static Stream<String> altered(String path, JsonNode sent, JsonNode stored) {
         if (sent.isObject()) {
             return sent.propertyStream()
-                    .filter(each ->
-                            !each.getKey().equals("managedFields")
-                                    && !each.getKey().equals("generation"))
+                    .filter(each -> !SET_BY_SERVER.contains(each.getKey()))
                     .flatMap(each ->
                             altered(
                                     (path.isEmpty() ? "" : path + ".") + each.getKey(),
