@@ -1,5 +1,6 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.OwnerOnly;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.LogQueue;
 import io.leme.gateway.server.StartupException;
@@ -104,6 +105,8 @@ public final class EmbeddedStore {
         if (settings.from().isPresent()) {
             importBackup(settings.from().get(), settings.data(), storeSettings);
         }
+        // The member takes its directory for a given one, whose mode stays.
+        OwnerOnly.restrict(settings.data().store());
         StoreServer store = closer.add(StoreServer.start(storeSettings, halt));
         var moved = new Move(settings.data()).finish(store::move);
         try {

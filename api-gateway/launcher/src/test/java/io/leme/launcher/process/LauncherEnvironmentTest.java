@@ -33,6 +33,34 @@ class LauncherEnvironmentTest {
                 .contains("user.language = en", "file.encoding = UTF-8");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "StoreMain, 0077 -Dleme.umask=0002",
+        "LemeMain, 0077",
+        "GatewayMain, 0077",
+        "BackupMain, 0077",
+        "SnapshotMain, 0077",
+        "ImportMain, 0077",
+        "TerminalMain, 0002"
+    })
+    void commandsThatWriteDataGetAPrivateUmaskAfterTheBuild(String main, String expected)
+            throws Exception {
+        String script =
+                """
+                . "$0/jvm.sh"
+                prepare() { echo "build $(umask)"; }
+                use_prepared_files() { :; }
+                jvm() { words=(bash -c 'echo $(umask) "$@"' jvm "${@:3}"); }
+                umask 002
+                start module "$1"
+                """;
+        Process process =
+                new ProcessBuilder("bash", "-euc", script, PARTS.toString(), main).start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).lines())
+                .containsExactly("build 0002", expected);
+    }
+
     @Test
     void aUsersLimitOfFreeHeapReplacesBothOfOurs() throws Exception {
         assertThat(settings(Map.of("LEME_JAVA_OPTS", "-XX:MinHeapFreeRatio=50")))

@@ -3,6 +3,7 @@ package io.leme.store.config;
 import static java.util.stream.Collectors.joining;
 
 import io.leme.common.file.DurableFiles;
+import io.leme.common.file.OwnerOnly;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.storage.files.LogDirectory;
 import java.io.Closeable;
@@ -39,6 +40,16 @@ public final class MemberDirectory implements AutoCloseable {
     private static final String LOCK = "lock";
     private static final String STATE = "state";
 
+    /// What a member keeps in its directory. Other entries may be somebody else's.
+    private static final List<String> ENTRIES =
+            List.of(
+                    """
+                    member.properties lock known-members listeners reserve repairs state.damage \
+                    log.damage state state/current raft raft.moved raft.incoming raft.outgoing \
+                    repair.incoming archive.outgoing restore.partial backups follow fixtures\
+                    """
+                            .split(" "));
+
     private final Path path;
     private final FileChannel channel;
     private final boolean isNew;
@@ -50,7 +61,9 @@ public final class MemberDirectory implements AutoCloseable {
         this.isNew = isNew;
     }
 
-    /// Creates or opens the directory of the settings, and locks it.
+    /// Creates or opens the directory of the settings, and locks it. Its mode stays, but the
+    /// member's files in it become their owner's alone, because earlier releases left them
+    /// readable.
     ///
     /// @throws InvalidSettingsException when it belongs to another member or is in use
     public static MemberDirectory claim(StoreSettings settings) {
@@ -58,6 +71,7 @@ public final class MemberDirectory implements AutoCloseable {
         try {
             DurableFiles.createDirectories(path);
             FileChannel channel = lock(path);
+            ENTRIES.forEach(name -> OwnerOnly.restrictTree(path.resolve(name)));
             boolean isNew =
                     Stream.of(path.resolve(MARK), path.resolve(STATE), LogDirectory.in(path))
                             .allMatch(file -> Files.notExists(file, LinkOption.NOFOLLOW_LINKS));

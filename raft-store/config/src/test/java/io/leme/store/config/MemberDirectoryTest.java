@@ -7,13 +7,41 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.MemberDirectory.Owner;
 import io.leme.store.config.StoreSettings.Request;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MemberDirectoryTest {
+    @Test
+    void filesOfEarlierReleasesBecomePrivateAndThoseOfOthersStay() throws IOException {
+        Path state = Files.createDirectories(directory.resolve("state/current"));
+        Path table = Files.createFile(state.resolve("1.sst"));
+        Path log = Files.createDirectory(directory.resolve("raft"));
+        Path foreign = Files.createFile(directory.resolve("notes"));
+        Files.createSymbolicLink(state.resolve("link"), foreign);
+        for (Path path : List.of(directory, state, table, log, foreign)) {
+            Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+        }
+
+        MemberDirectory.claim(settings()).close();
+
+        assertThat(List.of(state, table, log))
+                .extracting(MemberDirectoryTest::mode)
+                .containsOnly("rwx------");
+        assertThat(List.of(directory, foreign))
+                .extracting(MemberDirectoryTest::mode)
+                .containsOnly("rwxr-xr-x");
+    }
+
+    private static String mode(Path path) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
+    }
+
     @TempDir Path directory;
 
     @Test

@@ -89,6 +89,9 @@ final class ListenerGroup implements AutoCloseable {
                 Server server = builder.build();
                 servers.add(server);
                 server.start();
+                if (socket.address() instanceof UnixDomainSocketAddress unix) {
+                    UnixSocketFile.applyCallersUmask(unix.getPath());
+                }
                 socket.urls().forEach(url -> bound.put(url, bound(url, server.getPort())));
             } catch (IOException failure) {
                 throw socket.unavailable(

@@ -13,12 +13,15 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// The client side of a snapshot: requests it from one member and writes it to a file.
 public final class SnapshotDownload {
@@ -57,12 +60,14 @@ public final class SnapshotDownload {
     ///
     /// @throws IOException when the member refuses or the file cannot be written
     public void to(Path file) throws IOException {
+        // A file that is left from an earlier attempt would keep its mode, and its readers.
+        Files.deleteIfExists(file);
         try (FileChannel target =
                 FileChannel.open(
                         file,
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.TRUNCATE_EXISTING,
-                        StandardOpenOption.WRITE)) {
+                        Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                        PosixFilePermissions.asFileAttribute(
+                                PosixFilePermissions.fromString("rw-------")))) {
             to(Channels.newOutputStream(target));
             target.force(true);
         }

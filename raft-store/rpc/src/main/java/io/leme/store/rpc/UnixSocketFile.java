@@ -18,6 +18,7 @@ final class UnixSocketFile {
 
     private static final int FILE_TYPE_MASK = 0xF000;
     private static final int SOCKET_TYPE = 0xC000;
+    private static final int PERMISSIONS = 0x1FF;
 
     private UnixSocketFile() {}
 
@@ -43,6 +44,15 @@ final class UnixSocketFile {
             throw new IOException("another process listens on this socket");
         }
         Files.deleteIfExists(path);
+    }
+
+    /// Gives a socket the mode that the caller's umask allows, which decides who may connect. The
+    /// script `leme` passes that umask on, because it sets a stricter one for the data.
+    static void applyCallersUmask(Path path) throws IOException {
+        String umask = System.getProperty("leme.umask");
+        if (umask != null) {
+            Files.setAttribute(path, "unix:mode", PERMISSIONS & ~Integer.parseInt(umask, 8));
+        }
     }
 
     private static boolean isInUse(Path path) throws IOException {

@@ -1,5 +1,6 @@
 package io.leme.store.server;
 
+import io.leme.common.file.OwnerOnly;
 import io.leme.store.apply.Applier;
 import io.leme.store.base.Ticker;
 import io.leme.store.ratis.RatisNode;
@@ -37,6 +38,8 @@ public record MemberDisks(Path log, List<Volume> volumes) {
         } catch (UncheckedIOException e) {
             throw new IOException(e.getMessage() + ": " + e.getCause(), e);
         }
+        // With `--wal-dir` the log is behind a link.
+        OwnerOnly.restrictTree(log.toRealPath());
         if (device(log).equals(device(root))) {
             return new MemberDisks(log, List.of(data));
         }

@@ -1,5 +1,6 @@
 package io.leme.gateway.audit.sink;
 
+import io.leme.common.file.OwnerOnly;
 import io.leme.common.process.LogBackups;
 import io.leme.gateway.config.AuditSettings;
 import java.io.FileOutputStream;
@@ -48,10 +49,10 @@ public final class RotatingFile implements LogOutput {
                         clock.withZone(ZoneOffset.UTC));
     }
 
-    /// Opens a file for appending. It and its directories are created for their owner alone.
+    /// Opens a file for appending. It and its new directories are their owner's alone.
     public static RotatingFile open(Path file, AuditSettings.Rotation rotation, InstantSource clock)
             throws IOException {
-        create(file, PRIVATE);
+        create(file);
         var log =
                 new RotatingFile(
                         Files.isRegularFile(file) ? file.toRealPath() : file, rotation, clock);
@@ -62,14 +63,15 @@ public final class RotatingFile implements LogOutput {
         return log;
     }
 
-    private static void create(Path file, Set<PosixFilePermission> permissions) throws IOException {
+    private static void create(Path file) throws IOException {
         if (Files.exists(file)) {
+            OwnerOnly.restrict(file);
             return;
         }
         Files.createDirectories(
                 Objects.requireNonNull(file.toAbsolutePath().getParent()),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(permissions));
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE));
     }
 
     /// Lines that exceed the limit by themselves get a file of their own. After a failure the file
@@ -95,7 +97,7 @@ public final class RotatingFile implements LogOutput {
 
     /// Measures the file again, because another program may have moved or emptied it.
     private OutputStream reopen(int moreBytes) throws IOException {
-        create(file, PRIVATE);
+        create(file);
         sizeBytes = Files.isRegularFile(file) ? Files.size(file) : 0;
         if (sizeBytes > 0) {
             endLastLine();
@@ -123,7 +125,6 @@ public final class RotatingFile implements LogOutput {
 
     /// A file that can't be renamed, such as one that is mounted by itself, grows on.
     private void rotate() throws IOException {
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         sizeBytes = 0;
         try {
             Files.move(file, backups.nextName());
@@ -132,7 +133,7 @@ public final class RotatingFile implements LogOutput {
             return;
         }
         backups.cleanLater();
-        create(file, permissions);
+        create(file);
     }
 
     private void closeStream() throws IOException {

@@ -62,9 +62,9 @@ class RotatingFileTest {
                         "audit-2026-03-10T15-04-05.006.log.gz before\n",
                         "audit-policy.log other",
                         "audit.log after\n");
-        assertThat(mode(file)).isEqualTo("rw-r-----");
+        assertThat(mode(file)).isEqualTo("rw-------");
         assertThat(mode(folder.resolve("audit-2026-03-10T15-04-05.006.log.gz")))
-                .isEqualTo("rw-r-----");
+                .isEqualTo("rw-------");
     }
 
     @Test
