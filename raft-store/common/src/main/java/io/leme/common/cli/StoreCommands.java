@@ -79,8 +79,8 @@ public final class StoreCommands {
             --enable-grpc-gateway = true  Serve RPCs as JSON under /v3/.
             --socket-reuse-port  Set SO_REUSEPORT on listening sockets.
             --socket-reuse-address  No effect: listening sockets always have SO_REUSEADDR.
-            --cors ORIGINS = *  Origins from which browsers may send requests.
-            --host-whitelist HOSTS = *  Host names allowed in HTTP requests without TLS.
+            --cors ORIGINS  Other origins from which browsers may send requests; * is all.
+            --host-whitelist HOSTS  Hosts allowed in HTTP without TLS (default: this member's).
             # Cluster
             * --listen-peer-urls URLS = http://localhost:2380  URLs to listen on for peers.
             * --initial-advertise-peer-urls URLS = http://localhost:2380  Peer URLs of this member.
@@ -156,7 +156,7 @@ public final class StoreCommands {
                 Pause between checks of all files for damage; 0 disables them.
             --max-repairs N = 3  Repairs of damaged files within a day; 0 disables them.
             --initial-corrupt-check  Do not start if the keys differ from another member's.
-            --corrupt-check-time DURATION = 0s  Time between corruption checks; 0 disables them.
+            --corrupt-check-time DURATION = 6h  Time between corruption checks; 0 disables them.
             --compact-hash-check-enabled  Check for corruption after compactions.
             --compact-hash-check-time DURATION = 1m  Time between checks after compactions.
             --feature-gates NAME=BOOLEAN,...

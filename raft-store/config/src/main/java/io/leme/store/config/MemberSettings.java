@@ -99,8 +99,9 @@ public record MemberSettings(
 
     /// Options of the listening sockets, and limits for HTTP requests.
     ///
-    /// @param corsOrigins the origins from which browsers may send requests; empty for all
-    /// @param allowedHosts the host names that requests without TLS may name; empty for all
+    /// @param corsOrigins the origins from which browsers may send requests; `*` is all
+    /// @param allowedHosts the host names that requests without TLS may name; `*` is all, and none
+    ///   are those of this member
     public record Listeners(boolean reusePort, Set<String> corsOrigins, Set<String> allowedHosts) {
         public Listeners {
             corsOrigins = Set.copyOf(corsOrigins);
@@ -161,8 +162,12 @@ public record MemberSettings(
     /// of the last compaction. Empty is never.
     ///
     /// @param initial whether this member compares its keys with the others at its start
+    /// @param onlyAfterWrites whether the current revision is compared only if it has changed
     public record HashChecks(
-            boolean initial, Optional<Duration> current, Optional<Duration> compaction) {}
+            boolean initial,
+            Optional<Duration> current,
+            boolean onlyAfterWrites,
+            Optional<Duration> compaction) {}
 
     /// Logging, metrics and tracing.
     ///
