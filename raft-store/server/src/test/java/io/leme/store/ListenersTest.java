@@ -130,10 +130,13 @@ class ListenersTest {
     }
 
     @Test
-    void metricsUrlsHaveProbesForEveryHostAndNoGateway() throws Exception {
+    void metricsUrlsHaveProbesForEveryAddressAndNoGateway() throws Exception {
         List<URI> urls = listed("metrics");
 
         assertThat(head(urls.getFirst(), get("Host: 10.0.0.1\r\n"))).startsWith("HTTP/1.1 200");
+        assertThat(head(urls.getFirst(), get(OWN_HOST))).startsWith("HTTP/1.1 200");
+        assertThat(head(urls.getFirst(), get("Host: other.example\r\n")))
+                .startsWith("HTTP/1.1 421");
         assertThat(head(urls.getFirst(), post("/v3/kv/put", "", "{}"))).startsWith("HTTP/1.1 405");
         assertThat(overTls(urls.getLast(), "/metrics").body()).contains("etcd_server_has_leader");
     }
@@ -156,7 +159,7 @@ class ListenersTest {
         String own = OWN_HOST + "Origin: http://store.example:1\r\n";
 
         assertThat(head(web(), get(listed))).contains("allow-origin: https://ui.example\r\n");
-        assertThat(head(web(), get(other))).startsWith("HTTP/1.1 200").doesNotContain("allow-");
+        assertThat(head(web(), get(other))).startsWith("HTTP/1.1 403").doesNotContain("allow-");
         assertThat(head(web(), upgrade("/v3/watch", other))).startsWith("HTTP/1.1 403");
         for (String headers : List.of(listed, own, OWN_HOST)) {
             assertThat(head(web(), upgrade("/v3/watch", headers))).startsWith("HTTP/1.1 101");

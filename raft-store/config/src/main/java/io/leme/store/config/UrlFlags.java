@@ -38,13 +38,9 @@ record UrlFlags(FlagValues values) {
         // Only its syntax is checked, because the JDK always sets SO_REUSEADDR, as Go does.
         var _ = values.isOn("--socket-reuse-address");
         return new Listeners(
-                values.isOn("--socket-reuse-port"), allowed("--cors"), allowed("--host-whitelist"));
-    }
-
-    /// Empty if the list has `*`, which allows everything.
-    private Set<String> allowed(String flag) {
-        List<String> names = values.list(flag);
-        return names.contains("*") ? Set.of() : Set.copyOf(names);
+                values.isOn("--socket-reuse-port"),
+                Set.copyOf(values.list("--cors")),
+                Set.copyOf(values.list("--host-whitelist")));
     }
 
     List<URI> list(String flag) {

@@ -1,5 +1,7 @@
 package io.leme.store.rpc;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.grpc.ClientInterceptors;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerServiceDefinition;
@@ -9,6 +11,7 @@ import io.leme.store.base.StoreBudget;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberSettings.Listeners;
 import io.leme.store.config.MemberSettings.Urls;
+import io.leme.store.config.SocketUrl;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.CommonName;
@@ -40,12 +43,18 @@ import io.leme.store.service.maintenance.SnapshotArchives;
 import io.leme.store.service.maintenance.SpaceQuota;
 import io.leme.store.telemetry.Metrics;
 import io.leme.store.watch.WatchHub;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /// The port for clients: gRPC and the other HTTP endpoints, on all client and metrics URLs.
 ///
@@ -186,10 +195,12 @@ public final class ClientPort implements AutoCloseable {
         Urls wanted = settings.member().urls();
         Listeners options = settings.member().listeners();
         InboundMemory.Limits limits = grpc.inboundLimits();
+        Set<String> names = ownNames();
         HttpEndpoints all =
                 endpoints(
                         gateway(),
-                        new HttpAccessRules(true, options.corsOrigins(), options.allowedHosts()));
+                        new HttpAccessRules(
+                                true, options.corsOrigins(), options.allowedHosts(), names));
         HttpEndpoints besideGrpc =
                 wanted.listenClientHttp().isEmpty()
                         ? all
@@ -197,7 +208,7 @@ public final class ClientPort implements AutoCloseable {
         HttpEndpoints probes =
                 endpoints(
                         Optional.empty(),
-                        new HttpAccessRules(true, options.corsOrigins(), Set.of()));
+                        new HttpAccessRules(true, options.corsOrigins(), Set.of(), names));
         InboundMemory.Limits probeLimits =
                 new InboundMemory.Limits(
                         new BytePool(METRICS_REQUEST_BYTES),
@@ -222,6 +233,28 @@ public final class ClientPort implements AutoCloseable {
                                 limits,
                                 clients),
                         metrics);
+    }
+
+    /// The hosts of this member's URLs, its name, that of its machine, and `--host-whitelist`.
+    private Set<String> ownNames() {
+        Urls own = settings.member().urls();
+        Set<String> names = new HashSet<>(settings.member().listeners().allowedHosts());
+        names.add(settings.member().name());
+        Stream.of(
+                        own.listenClient(),
+                        own.listenClientHttp(),
+                        own.listenMetrics(),
+                        own.advertiseClient(),
+                        own.peer())
+                .flatMap(List::stream)
+                .forEach(url -> names.add(new SocketUrl(url).host()));
+        try {
+            // The JDK would also look the name up, which may take long.
+            names.add(Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
+        } catch (IOException _) {
+            // Not on Linux.
+        }
+        return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(toSet());
     }
 
     private List<URI> listenForGrpc(

@@ -38,7 +38,7 @@ public final class EmptyServices extends io.grpc.Channel {
                 () -> "",
                 new BoundedExecutor(Runnable::run),
                 Optional.of(new JsonGateway(new EmptyServices(), () -> false)),
-                new HttpAccessRules(true, Set.of(), Set.of()));
+                new HttpAccessRules(true, Set.of(), Set.of(), Set.of()));
     }
 
     private static HealthChecks stoppingMember() {

@@ -39,7 +39,7 @@ final class PlaintextPort {
             CallTraffic traffic,
             UnaryMethods fast) {
         var health = new HealthChecks(null, null, null, null, null);
-        var access = new HttpAccessRules(true, Set.of(), Set.of());
+        var access = new HttpAccessRules(true, Set.of(), Set.of(), Set.of());
         var negotiator =
                 new PortNegotiator(
                         new PortNegotiator.Schemes(true, Optional.empty()),

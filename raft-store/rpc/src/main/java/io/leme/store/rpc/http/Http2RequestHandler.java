@@ -19,6 +19,7 @@ import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.channels.ClosedChannelException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -151,8 +152,14 @@ public final class Http2RequestHandler {
             if (headers.authority() != null) {
                 selected.set(HttpHeaderNames.HOST, headers.authority());
             }
-            selected.set(
-                    HttpHeaderNames.AUTHORIZATION, headers.getAll(HttpHeaderNames.AUTHORIZATION));
+            for (CharSequence name :
+                    List.of(
+                            HttpHeaderNames.AUTHORIZATION,
+                            HttpHeaderNames.ORIGIN,
+                            HttpHeaderNames.ACCEPT_LANGUAGE,
+                            HttpHeaderNames.USER_AGENT)) {
+                selected.set(name, headers.getAll(name));
+            }
             String method = Objects.toString(headers.method(), "");
             String path = Objects.toString(headers.path(), "");
             return ReceivedRequest.of(context.pipeline(), method, path, selected, body);

@@ -53,7 +53,7 @@ class Http1HandlerTest {
                         () -> "metrics " + reads.size(),
                         new BoundedExecutor(reads::add),
                         gateway,
-                        new HttpAccessRules(true, Set.of(), Set.of()));
+                        new HttpAccessRules(true, Set.of(), Set.of(), Set.of()));
         var memory =
                 new InboundMemory(
                         new InboundMemory.Limits(pool, maxMessageBytes, Duration.ofHours(1)));
