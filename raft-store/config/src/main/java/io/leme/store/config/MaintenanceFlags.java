@@ -52,6 +52,7 @@ record MaintenanceFlags(FlagValues values) {
         return new HashChecks(
                 values.isOn("--initial-corrupt-check") || gates.getOrDefault(INITIAL_GATE, all),
                 Optional.of(values.duration("--corrupt-check-time")).filter(Duration::isPositive),
+                values.given("--corrupt-check-time").isEmpty(),
                 Optional.of(values.durationOrDefault("--compact-hash-check-time"))
                         .filter(_ -> byGate || byFlag));
     }

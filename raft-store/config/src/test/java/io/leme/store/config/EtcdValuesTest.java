@@ -32,7 +32,7 @@ class EtcdValuesTest {
                 --max-request-bytes=0x180000 --heartbeat-interval=0144 --election-timeout=1_000
                 --auto-compaction-retention= --auto-compaction-retention=-1h --log-level=INFO
                 --log-format= --log-outputs= --log-outputs=systemd/journal --listen-client-urls=
-                --initial-cluster= --cors= --host-whitelist=a,* --tls-min-version=
+                --initial-cluster= --cors= --host-whitelist= --tls-min-version=
                 --cipher-suites=, --distributed-tracing-sampling-rate=-1
                 --distributed-tracing-address=nowhere --
                 """;
@@ -218,19 +218,21 @@ class EtcdValuesTest {
     }
 
     @Test
-    void hashesAreCheckedOnlyOnRequest() {
+    void hashesAreCheckedAfterWritesAndOtherwiseOnlyOnRequest() {
         Optional<Duration> never = Optional.empty();
         Optional<Duration> minute = Optional.of(Duration.ofMinutes(1));
+        Optional<Duration> usual = Optional.of(Duration.ofHours(6));
 
         assertThat(hashChecks("--compact-hash-check-time=1s"))
-                .isEqualTo(new HashChecks(false, never, never));
+                .isEqualTo(new HashChecks(false, usual, true, never));
+        assertThat(hashChecks("--corrupt-check-time=0").current()).isEmpty();
         assertThat(hashChecks("--feature-gates=CompactHashCheck=false").compaction()).isEmpty();
         assertThat(hashChecks("--experimental-corrupt-check-time=1m"))
-                .isEqualTo(new HashChecks(false, minute, never));
+                .isEqualTo(new HashChecks(false, minute, false, never));
         assertThat(hashChecks("--experimental-compact-hash-check-enabled"))
                 .isEqualTo(
                         hashChecks("--feature-gates=LeaseCheckpoint=false,CompactHashCheck=true"))
-                .isEqualTo(new HashChecks(false, never, minute));
+                .isEqualTo(new HashChecks(false, usual, true, minute));
     }
 
     private static HashChecks hashChecks(String flag) {

@@ -286,7 +286,11 @@ public final class ServiceFactory {
                             new InitialCorruptionCheck(
                                     self, hashes, requestTimeout(), Ticker.SYSTEM));
         }
-        periods.current().ifPresent(period -> tasks.schedule(period, check::checkCurrent));
+        Runnable current =
+                periods.onlyAfterWrites()
+                        ? () -> check.checkIfChanged(state.position().revision())
+                        : check::checkCurrent;
+        periods.current().ifPresent(period -> tasks.schedule(period, current));
         if (periods.compaction().isPresent()) {
             compactions.recordAll();
             tasks.schedule(periods.compaction().get(), check::checkCompaction);

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 /// cluster, as in etcd. A member that gives no comparable hash is left out, so one that is down,
 /// slow or of an older release raises no alarm.
 ///
-/// Both checks are called by one thread; neither begins while its last run goes on.
+/// The checks are called by one thread; none begins while its last run goes on.
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
     private static final long WHOLE_CLUSTER = 0;
@@ -35,6 +35,8 @@ public final class CorruptionCheck {
 
     /// The last compaction for which all members had the same hash.
     private volatile long agreedCompaction;
+
+    private long checkedRevision;
 
     /// @param members the ids of all members, with this one
     public CorruptionCheck(
@@ -53,6 +55,14 @@ public final class CorruptionCheck {
     public void checkCurrent() {
         if (leadership.isLeader() && currentCheck.isDone()) {
             currentCheck = withOwn(hashes.current(), this::compareCurrent);
+        }
+    }
+
+    /// As [#checkCurrent], but costs a single member and an idle cluster nothing.
+    public void checkIfChanged(long revision) {
+        if (revision != checkedRevision && leadership.isLeader() && members.get().size() > 1) {
+            checkedRevision = revision;
+            checkCurrent();
         }
     }
 

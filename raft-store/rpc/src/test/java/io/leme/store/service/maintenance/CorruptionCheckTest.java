@@ -53,6 +53,18 @@ class CorruptionCheckTest {
     }
 
     @Test
+    void theDefaultCheckRunsOnlyAfterWrites() {
+        member(1).check.checkIfChanged(2);
+        member(1).check.checkIfChanged(2);
+        assertThat(calls).isEqualTo(2);
+
+        write("right", "right", "wrong");
+        member(1).check.checkIfChanged(3);
+
+        assertThat(accused).containsExactly(3L);
+    }
+
+    @Test
     void equalMembersRaiseNoAlarm() {
         member(3).state.apply(put("k", "applied before the leader"));
 
