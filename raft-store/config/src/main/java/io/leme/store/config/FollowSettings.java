@@ -77,7 +77,7 @@ public record FollowSettings(
                                 + gap
                                 + "; use only https in the client URLs, and --trusted-ca-file");
             } else {
-                values.warn("--follow-cert: " + gap);
+                values.warn("--follow-cert: " + gap + ", and serves them no keys");
             }
         }
         return Optional.of(
@@ -108,7 +108,8 @@ public record FollowSettings(
         return urls;
     }
 
-    private static boolean requiresCertificates(
+    /// Whether no client gets in without a certificate.
+    public static boolean requiresCertificates(
             MemberSettings.Urls urls, MemberSettings.Security security) {
         return security.client().filter(PortTlsSettings::requiresClientCertificates).isPresent()
                 && Stream.concat(urls.listenClient().stream(), urls.listenClientHttp().stream())

@@ -10,7 +10,6 @@ import io.leme.store.config.FollowSettings;
 import io.leme.store.config.MemberSettings;
 import io.leme.store.config.PortTlsSettings;
 import io.leme.store.config.PortTlsSettings.KeyFiles;
-import io.leme.store.config.SocketUrl;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.RefusingListener;
 import java.io.IOException;
@@ -30,9 +29,9 @@ import javax.net.ssl.SSLSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Lends the standby's certificate only to callers whose own the source would take. The source is
-/// known to trust the CA of that certificate. If `--follow-cacert` has that CA, it is taken for the
-/// source's list, and its other CAs count too. Thread-safe.
+/// Admits only callers whose certificate the source would take, because the standby has obtained
+/// its copy with one. The source is known to trust the CA of that certificate. If `--follow-cacert`
+/// has that CA, it is taken for the source's list, and its other CAs count too. Thread-safe.
 final class CertificateGuard {
     private static final Logger LOG = LoggerFactory.getLogger(CertificateGuard.class);
     private static final Duration RELOAD_INTERVAL = Duration.ofSeconds(1);
@@ -46,7 +45,14 @@ final class CertificateGuard {
                             + " CA as --trusted-ca-file; if the source is lost, start it"
                             + " without --follow-cert and --follow-key");
 
+    private static final Status OPEN_VIEW =
+            Status.PERMISSION_DENIED.withDescription(
+                    StoreError.PERMISSION_DENIED_ERROR.text()
+                            + ": --follow-view copies no users, so a source with credentials needs"
+                            + " only https client URLs here, and --trusted-ca-file");
+
     private final MemberSettings member;
+    private final boolean isOpenView;
     private final FollowSettings settings;
     private final Ticker ticker;
     private Trust trust = Trust.NOBODY;
@@ -64,7 +70,22 @@ final class CertificateGuard {
         this.member = member;
         this.settings = settings;
         this.ticker = ticker;
+        this.isOpenView =
+                settings.mode() == FollowSettings.Mode.VIEW
+                        && (settings.certificate().isPresent() || settings.login().isPresent())
+                        && !FollowSettings.requiresCertificates(member.urls(), member.security());
         this.loadedNanos = ticker.nanos() - RELOAD_INTERVAL.toNanos();
+    }
+
+    /// Why the caller may not use the copy. The port of a view has CAs of its own, whose holders
+    /// have given it the credentials for the source.
+    Optional<Status> refusal(ServerCall<?, ?> call) {
+        if (settings.mode() == FollowSettings.Mode.VIEW) {
+            return isOpenView ? Optional.of(OPEN_VIEW) : Optional.empty();
+        }
+        return settings.certificate().isEmpty() || admits(call)
+                ? Optional.empty()
+                : Optional.of(REFUSAL);
     }
 
     /// Ends the call at a request that needs a certificate, unless its caller has shown one.
@@ -129,11 +150,7 @@ final class CertificateGuard {
         if (isIssued(own, ofSource)) {
             trusted.addAll(ofSource);
         }
-        boolean onlyTls =
-                Stream.concat(
-                                member.urls().listenClient().stream(),
-                                member.urls().listenClientHttp().stream())
-                        .allMatch(url -> new SocketUrl(url).isSecure());
+        boolean onlyTls = FollowSettings.requiresCertificates(member.urls(), member.security());
         return new Trust(trusted, onlyTls && !ofPort.isEmpty() && trusted.containsAll(ofPort));
     }
 

@@ -72,11 +72,11 @@ final class ForwardingInterceptor implements ServerInterceptor {
                     "etcdserverpb.Lease/LeaseTimeToLive",
                     "etcdserverpb.Lease/LeaseLeases");
 
-    /// Not diverted here, but some of their requests need a certificate too.
+    /// Their requests may need a certificate, also on a stream from before the member followed.
     private static final Set<String> GUARDED =
             Set.of("etcdserverpb.Lease/LeaseKeepAlive", "etcdserverpb.Maintenance/Alarm");
 
-    /// All that is served without a complete copy, or with outdated users.
+    /// All that is served without a complete copy, with outdated users, or without a certificate.
     private static final Set<String> WITHOUT_DATA =
             Set.of(
                     "etcdserverpb.Auth/Authenticate",
@@ -131,28 +131,29 @@ final class ForwardingInterceptor implements ServerInterceptor {
             call.close(Statuses.of(StoreError.USERS_OUTDATED), new Metadata());
             return new ServerCall.Listener<>() {};
         }
+        boolean follows = replica.state().isFollower();
+        Optional<Status> refusal =
+                follows && !WITHOUT_DATA.contains(method)
+                        ? certificates.refusal(call)
+                        : Optional.empty();
+        if (refusal.isPresent()) {
+            call.close(refusal.get(), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         ServerCall.Listener<Q> service = next.startCall(call, metadata);
-        if (replica.state().isFollower() && FORWARDED.contains(method)) {
-            return certificates.guard(call, new Diversion<>(call, service), this::isPassedOn);
+        if (follows && FORWARDED.contains(method)) {
+            return new Diversion<>(call, service);
         }
         return GUARDED.contains(method)
                 ? certificates.guard(call, service, this::needsCertificate)
                 : service;
     }
 
-    /// A standby refuses the writes of all callers alike.
-    private boolean isPassedOn(Object request) {
-        return !isLocal(request)
-                && (replica.settings.mode() == FollowSettings.Mode.FORWARDING
-                        || isLeaseRead(request));
-    }
-
     /// An alarm stops the copying, and its end resumes it.
     private boolean needsCertificate(Object request) {
         return replica.state().isFollower()
-                && (request instanceof AlarmRequest alarm
-                        ? alarm.getAction() != AlarmRequest.AlarmAction.GET
-                        : isPassedOn(request));
+                && !(request instanceof AlarmRequest alarm
+                        && alarm.getAction() == AlarmRequest.AlarmAction.GET);
     }
 
     private static boolean isLeaseRead(Object request) {

@@ -15,7 +15,14 @@ import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrpc;
 import io.leme.wire.rpc.LeaseKeepAliveRequest;
+import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.SnapshotRequest;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
+import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +32,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
@@ -39,6 +47,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FollowerCertificatesTest {
     private static final String REFUSED = "of the same CA";
     private static final PutRequest PUT = PutRequest.newBuilder().setKey(Site.ALL).build();
+    private static final WatchRequest WATCH =
+            WatchRequest.newBuilder()
+                    .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Site.ALL))
+                    .build();
     private static final LeaseKeepAliveRequest RENEW =
             LeaseKeepAliveRequest.newBuilder().setID(1).build();
 
@@ -68,6 +80,33 @@ class FollowerCertificatesTest {
     void stop() throws InterruptedException {
         try (var _ = source) {
             follower.close();
+        }
+    }
+
+    @Test
+    void aStandbyShowsItsKeysOnlyToCertificatesThatItsSourceWouldTake() throws Exception {
+        start(source);
+        int secure = ServerPorts.next();
+        follow("--listen-client-urls=" + follower.url + ",https://127.0.0.1:" + secure);
+        var range = RangeRequest.newBuilder().setKey(Site.ALL).build();
+        try (var stranger = client(secure, other);
+                var reader = client(secure, trusted)) {
+            assertThat(
+                            List.of(
+                                    follower.range(0, true),
+                                    follower.call(
+                                            MaintenanceGrpc.getSnapshotMethod(),
+                                            SnapshotRequest.getDefaultInstance()),
+                                    stranger.call(KVGrpc.getRangeMethod(), range),
+                                    stranger.call(WatchGrpc.getWatchMethod(), WATCH)))
+                    .allMatch(answer -> answer.failedWith(REFUSED));
+            assertThat(post("kv/range", "{\"key\": \"AA==\"}")).contains(REFUSED);
+
+            reader.settle(KVGrpc.getRangeMethod(), range).orFail();
+            try (var watch = reader.open(WatchGrpc.getWatchMethod())) {
+                watch.send(WATCH);
+                watch.await(Duration.ofMinutes(1), 0, "the watch", WatchResponse::getCreated);
+            }
         }
     }
 

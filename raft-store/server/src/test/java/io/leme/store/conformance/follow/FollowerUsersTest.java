@@ -45,6 +45,13 @@ class FollowerUsersTest extends TwoSites {
     }
 
     @Test
+    void aViewWithoutUsersServesNoKeysOnAnOpenPort() throws Exception {
+        follow("--follow-view", "--follow-user=root:old");
+
+        assertThat(follower.range(0, true).failedWith("copies no users")).isTrue();
+    }
+
+    @Test
     void writesHaveTheCurrentRightsBeforeASnapshotArrives() throws Exception {
         var snapshot = new CompletableFuture<Boolean>();
         try (var proxy = new SourceProxy(source)) {
