@@ -4,10 +4,12 @@ import io.leme.common.file.DurableFiles;
 import io.leme.store.consensus.LogPosition;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 final class IncomingCheckpoint {
     /// The most that is left free beside a checkpoint, for the log and for flushes.
     private static final long MAX_SPARE_BYTES = 64 << 20;
+
+    /// What earlier repairs have left beside the directory, and no member needs.
+    private static final List<String> LEFTOVERS =
+            List.of("repair.incoming", "state/damaged", "raft/damaged");
 
     private final Path directory;
     private final Map<String, CheckpointFile> files = new HashMap<>();
@@ -118,10 +124,17 @@ final class IncomingCheckpoint {
         files.keySet().retainAll(kept);
     }
 
+    /// The leftovers give way only to a copy that needs their room, because they show the damage.
     private void requireRoom() throws IOException {
         long missing = totalBytes - presentBytes();
         long needed = missing + Math.min(totalBytes / 8, MAX_SPARE_BYTES);
-        long free = Files.getFileStore(directory).getUsableSpace();
+        FileStore disk = Files.getFileStore(directory);
+        for (String name : LEFTOVERS) {
+            if (missing > 0 && needed > disk.getUsableSpace()) {
+                DurableFiles.remove(directory.resolveSibling(name));
+            }
+        }
+        long free = disk.getUsableSpace();
         if (missing > 0 && needed > free) {
             throw new IOException(
                     ("no room for a copy of the state: it needs %d bytes in %s, and %d are free."

@@ -91,6 +91,24 @@ class CheckpointFetchTest {
     }
 
     @Test
+    void filesOfAnEarlierRepairGiveWayOnlyToACopyThatLacksRoom() throws Exception {
+        Path damaged = Files.createDirectories(directory.resolve("state/damaged"));
+        Path current = Files.createDirectories(directory.resolve("state/current"));
+        var incoming = new IncomingCheckpoint(directory.resolve("in"));
+        var position = new CheckpointFrame.Position(POSITION);
+        var _ = incoming.begin(0);
+
+        incoming.accept(new CheckpointFrame.Size(1));
+        incoming.accept(position);
+        assertThat(damaged).exists();
+
+        incoming.accept(new CheckpointFrame.Size(1L << 60));
+        assertThatThrownBy(() -> incoming.accept(position)).hasMessageContaining("no room");
+        assertThat(damaged).doesNotExist();
+        assertThat(current).exists();
+    }
+
+    @Test
     void aTransferEndsOnlyWhenItStallsAndItsFilesWaitForAnHour() throws Exception {
         Call call = ask();
         call.send(new CheckpointFrame.Position(POSITION));
