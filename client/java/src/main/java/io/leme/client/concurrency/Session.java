@@ -5,15 +5,20 @@ import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.InternalListener;
 import io.leme.client.grpc.channel.ResultFuture;
 import io.leme.client.grpc.channel.StoreExceptions;
+import io.leme.client.grpc.log.FailureLog;
 import io.leme.client.lease.LeaseGrant;
 import io.leme.client.lease.LeaseKeepAlive;
 import io.leme.client.lease.LeaseListener;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A lease that is renewed until the session is closed. Locks and leaderships belong to a session,
 /// and end with it, also when the process dies.
 public final class Session implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Session.class);
+
     private final LemeClient client;
     private final long lease;
     private final Loss loss = new Loss();
@@ -48,9 +53,18 @@ public final class Session implements AutoCloseable {
                 firstRenewal
                         .orTimeout(nanosLeft, TimeUnit.NANOSECONDS)
                         .exceptionally(late -> {
-                            loss.report();
+                            lose(late);
                             return null;
                         });
+    }
+
+    /// Logs the loss too, because a program that holds a lock need not look at [#lost].
+    private void lose(Throwable cause) {
+        boolean known = isLost();
+        loss.report();
+        if (!known) {
+            FailureLog.warn(LOG, "the session of lease %x is lost".formatted(lease), cause);
+        }
     }
 
     /// The id of the lease, to attach other keys to it.
@@ -96,7 +110,7 @@ public final class Session implements AutoCloseable {
                 ResultFuture.detach(client.leases().timeToLiveAsync(lease, false))
                         .thenAccept(left -> {
                             if (!left.exists()) {
-                                loss.report();
+                                lose(StoreExceptions.leaseNotFound());
                             }
                         });
     }
@@ -126,7 +140,11 @@ public final class Session implements AutoCloseable {
 
         @Override
         public void onLost(StoreException cause) {
-            loss.report();
+            if (StoreExceptions.isClosed(cause)) {
+                loss.report();
+            } else {
+                lose(cause);
+            }
         }
     }
 }

@@ -4,6 +4,7 @@ import io.leme.client.LemeClient;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.Backoff;
 import io.leme.client.grpc.channel.StoreExceptions;
+import io.leme.client.grpc.log.FailureLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -70,7 +71,7 @@ final class SessionLoop {
                     && session.isLost()) {
                 closed = true;
             } else if (!closed) {
-                LOG.warn("{} failed, and begins again", thread.getName(), failure);
+                FailureLog.warn(LOG, thread.getName() + " failed, and begins again", failure);
             }
         }
     }

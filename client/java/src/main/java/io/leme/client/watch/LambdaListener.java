@@ -3,6 +3,7 @@ package io.leme.client.watch;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.leme.client.grpc.log.FailureLog;
 import io.leme.client.kv.KeyRange;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -15,7 +16,9 @@ record LambdaListener(KeyRange keys, Consumer<WatchEvent> events, Consumer<Store
 
     static LambdaListener loggingErrors(KeyRange keys, Consumer<WatchEvent> events) {
         return new LambdaListener(
-                keys, events, error -> LOG.error("the watcher of {} has ended", keys, error));
+                keys,
+                events,
+                error -> FailureLog.error(LOG, "the watcher of " + keys + " has ended", error));
     }
 
     @Override

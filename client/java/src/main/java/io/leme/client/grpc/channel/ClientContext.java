@@ -3,6 +3,7 @@ package io.leme.client.grpc.channel;
 import io.leme.client.config.ClientSettings;
 import io.leme.client.config.UserPassword;
 import io.leme.client.error.StoreException;
+import io.leme.client.grpc.log.FailureLog;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -135,7 +136,7 @@ public final class ClientContext implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException bug) {
-            LOG.error("a timer task of the client failed", bug);
+            FailureLog.error(LOG, "a timer task of the client failed", bug);
         }
     }
 

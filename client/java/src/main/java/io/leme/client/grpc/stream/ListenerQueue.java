@@ -1,5 +1,6 @@
 package io.leme.client.grpc.stream;
 
+import io.leme.client.grpc.log.FailureLog;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.function.Consumer;
@@ -113,7 +114,7 @@ final class ListenerQueue {
         try {
             next.call.run();
         } catch (RuntimeException | Error thrown) {
-            LOG.warn("a listener threw an exception", thrown);
+            FailureLog.warn(LOG, "a listener threw an exception", thrown);
         }
         synchronized (this) {
             pendingWeight = Math.max(0, pendingWeight - next.weight);
