@@ -13,7 +13,12 @@ import java.util.stream.Collectors;
 /// @param conditions what was tested where
 public record CampaignReport(String conditions, List<RoundReport> rounds) {
 
+    /// False also without a fault, because nothing was tested then.
     public boolean passed() {
+        return hasOnlyPassedRounds() && !faultCounts().isEmpty();
+    }
+
+    boolean hasOnlyPassedRounds() {
         return rounds.stream().allMatch(RoundReport::passed);
     }
 
@@ -29,10 +34,11 @@ public record CampaignReport(String conditions, List<RoundReport> rounds) {
     public String verdict() {
         List<InjectedAnomaly> anomalies =
                 rounds.stream().flatMap(round -> round.anomalies().stream()).toList();
+        String failure = hasOnlyPassedRounds() ? "FAILED, as no fault was injected" : "FAILED";
         return MessageText.format(
                 "%s: %,d answered operations under %,d faults, %d violations, %d of %d injected"
                         + " anomalies detected",
-                passed() ? "Passed" : "FAILED",
+                passed() ? "Passed" : failure,
                 rounds.stream().mapToLong(round -> round.operations().answered()).sum(),
                 rounds.stream().mapToLong(round -> round.faults().size()).sum(),
                 rounds.stream().mapToLong(round -> round.violations().size()).sum(),

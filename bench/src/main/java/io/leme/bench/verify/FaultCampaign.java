@@ -38,7 +38,7 @@ public record FaultCampaign(Round round, RoundPlan first, Path output, Consumer<
         var report = new CampaignReport(conditions, reports);
         Duration left = total;
         long seed = first.seed();
-        while (left.isPositive() && report.passed() && !round.isFinished()) {
+        while (left.isPositive() && report.hasOnlyPassedRounds() && !round.isFinished()) {
             Duration duration = Collections.min(List.of(left, first.duration()));
             left = left.minus(duration);
             progress.accept("seed %d: faults for %d s".formatted(seed, duration.toSeconds()));

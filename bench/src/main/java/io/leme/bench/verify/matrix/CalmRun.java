@@ -39,6 +39,9 @@ public record CalmRun(CommandLine line) implements BenchCommand {
         int busyLoops = line.number("--busy-loops", 0, 1024);
         VictimRole distant = line.choice("--distant", VictimRole.class);
         Duration roundTrip = line.seconds("--round-trip");
+        if (busyLoops == 0 && !roundTrip.isPositive()) {
+            throw new IllegalArgumentException("--busy-loops or --round-trip must be above 0");
+        }
         ServerProgram compacting =
                 ServerProgram.leme(javaOptions())
                         .withLastFlags(line.all("--flag"))
