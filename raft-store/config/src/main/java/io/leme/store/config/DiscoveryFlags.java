@@ -84,7 +84,7 @@ record DiscoveryFlags(FlagValues values) {
         try {
             SocketUrl url = new SocketUrl(new URI(text));
             if (url.scheme().matches("https?") && !url.host().isEmpty()) {
-                return Optional.of(url.url());
+                return Optional.of(url.withoutUser());
             }
         } catch (URISyntaxException wrong) {
             // Reported below, with one text for all invalid values.

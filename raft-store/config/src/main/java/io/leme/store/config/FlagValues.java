@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 /// found in one pass. An empty value stands for the default.
 final class FlagValues {
     private static final Pattern FLAG = Pattern.compile("--([a-z0-9-]+)");
+    private static final Pattern USER_AND_PASSWORD =
+            Pattern.compile("(://|')[^\\s:/']*:(?!//)\\S*@");
     private static final String VARIABLE_PREFIX = "ETCD_";
 
     /// These are not settings of the member, so a variable such as `ETCD_VERSION` can't set them.
@@ -124,7 +126,7 @@ final class FlagValues {
                         .map(flag -> places.get(flag.group(1)))
                         .filter(Objects::nonNull)
                         .findFirst();
-        line.problem(text + place.map(each -> " (" + each + ")").orElse(""));
+        line.problem(withoutPasswords(text) + place.map(each -> " (" + each + ")").orElse(""));
     }
 
     String defaultOf(String flag) {
@@ -138,7 +140,12 @@ final class FlagValues {
 
     /// Adds a warning for the log.
     void warn(String text) {
-        line.warn(text);
+        line.warn(withoutPasswords(text));
+    }
+
+    /// Messages quote values, and a URL among them may have a password.
+    private static String withoutPasswords(String text) {
+        return USER_AND_PASSWORD.matcher(text).replaceAll("$1...@");
     }
 
     /// Adds a warning that names the flag and its value.

@@ -31,10 +31,17 @@ public record SocketUrl(URI url) {
                                             : scheme + text));
             boolean hasAddress =
                     socket.port() > 0 && socket.port() <= 0xffff && !socket.host().isEmpty();
-            return socket.isUnix() || hasAddress ? Optional.of(socket.url) : Optional.empty();
+            return socket.isUnix() || hasAddress
+                    ? Optional.of(socket.withoutUser())
+                    : Optional.empty();
         } catch (URISyntaxException _) {
             return Optional.empty();
         }
+    }
+
+    /// The URL without `USER:PASSWORD@`, which no connection uses, and which would get into logs.
+    URI withoutUser() {
+        return isUnix() ? url : URI.create(url.toString().replaceFirst("//[^/]*@", "//"));
     }
 
     /// Whether connections use TLS.

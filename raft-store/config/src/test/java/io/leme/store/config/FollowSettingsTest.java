@@ -37,6 +37,21 @@ final class FollowSettingsTest {
     }
 
     @Test
+    void aPasswordInAUrlIsNeitherKeptNorQuoted() {
+        assertThat(follow("--follow=https://root:secret@a:1").endpointTexts())
+                .containsExactly("https://a:1");
+        for (String flag :
+                List.of(
+                        "--follow=root:secret@a",
+                        "--follow=https://root:se/secret@a:1",
+                        "--follow=a:1,https://root:secret@b",
+                        "--discovery=ftp://root:secret@a",
+                        "--advertise-client-urls=http://root:secret@a")) {
+            assertThat(problems(flag)).isNotEmpty().noneMatch(text -> text.contains("secret"));
+        }
+    }
+
+    @Test
     void aFollowerIsAStandbyUnlessAFlagSaysOtherwise() {
         assertThat(follow("--follow=a:1"))
                 .isEqualTo(
