@@ -2,12 +2,20 @@ package io.leme.store;
 
 import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.stub.ClientCalls;
 import io.leme.store.auth.Passwords;
 import io.leme.testbed.cluster.TestCertificates;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
@@ -91,6 +99,24 @@ class UserRightsTest {
     static Stream<String> methods() {
         return JsonCaller.METHODS.keySet().stream()
                 .filter(name -> !Set.of("Authenticate", "AuthStatus", "Watch").contains(name));
+    }
+
+    @Test
+    void aWatchEndsWhenItsUserLosesThePermission() {
+        asRoot("UserAdd", "{name:watcher,password:p}");
+        asRoot("UserGrantRole", "{user:watcher,role:z}");
+        var keys = WatchCreateRequest.newBuilder().setKey(ByteString.copyFromUtf8("r1"));
+        var watch =
+                ClientCalls.blockingServerStreamingCall(
+                        as("watcher").channel(),
+                        WatchGrpc.getWatchMethod(),
+                        CallOptions.DEFAULT.withDeadlineAfter(Duration.ofMinutes(1)),
+                        WatchRequest.newBuilder().setCreateRequest(keys).build());
+        assertThat(watch.next().getCanceled()).isFalse();
+
+        asRoot("UserRevokeRole", "{name:watcher,role:z}");
+
+        assertThatThrownBy(watch::next).hasMessage("UNAVAILABLE: etcdserver: watch ended");
     }
 
     @Test

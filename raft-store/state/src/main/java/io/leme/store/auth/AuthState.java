@@ -100,23 +100,45 @@ public record AuthState(
                 : Optional.empty();
     }
 
+    /// Enabling authentication is the one change that keeps the revision.
+    public boolean isSameVersion(AuthState other) {
+        return revision == other.revision && enabled == other.enabled;
+    }
+
+    /// Whether a user who was let in under `earlier` still has that password, and may read all that
+    /// it could.
+    public boolean keepsAccess(String name, AuthState earlier) {
+        if (!enabled) {
+            return true;
+        }
+        AuthUser now = users.get(name);
+        AuthUser before = earlier.users.get(name);
+        if (now == null || before == null || !now.hash().equals(before.hash())) {
+            return false;
+        }
+        if (!earlier.enabled || before.isRoot()) {
+            return now.isRoot();
+        }
+        return earlier.ranges(before, RolePermission.Kind.READ).stream()
+                .allMatch(range -> isAllowed(name, RolePermission.Kind.READ, range));
+    }
+
     private boolean isAllowed(String name, RolePermission.Kind kind, KeyInterval range) {
         AuthUser user = users.get(name);
         if (user == null) {
             return false;
         }
-        if (user.isRoot()) {
-            return true;
-        }
-        List<KeyInterval> allowed =
-                user.roles().stream()
-                        .map(roles::get)
-                        .filter(Objects::nonNull)
-                        .flatMap(role -> role.permissions().stream())
-                        .filter(permission -> permission.kind().allows(kind))
-                        .map(RolePermission::range)
-                        .toList();
-        return RangeCoverage.covers(allowed, range);
+        return user.isRoot() || RangeCoverage.covers(ranges(user, kind), range);
+    }
+
+    private List<KeyInterval> ranges(AuthUser user, RolePermission.Kind kind) {
+        return user.roles().stream()
+                .map(roles::get)
+                .filter(Objects::nonNull)
+                .flatMap(role -> role.permissions().stream())
+                .filter(permission -> permission.kind().allows(kind))
+                .map(RolePermission::range)
+                .toList();
     }
 
     /// Checks whether several ranges together cover another one. Adjacent and overlapping ranges

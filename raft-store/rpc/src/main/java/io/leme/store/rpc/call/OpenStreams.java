@@ -30,6 +30,9 @@ public final class OpenStreams {
 
         /// Called repeatedly while the data of this member is not current.
         default void endIfStale() {}
+
+        /// Called repeatedly, for a stream whose permissions are not checked with each message.
+        default void endIfRevoked() {}
     }
 
     public OpenStreams(
@@ -55,6 +58,7 @@ public final class OpenStreams {
     /// Has to be called several times per election timeout.
     public void check() {
         streams.removeIf(stream -> !stream.isOpen());
+        streams.forEach(Stream::endIfRevoked);
         if (staleness() != Staleness.CURRENT) {
             streams.forEach(Stream::endIfStale);
         }

@@ -2,6 +2,7 @@ package io.leme.store.rpc.watch;
 
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.leme.store.auth.AuthState;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.error.StoreError;
@@ -15,6 +16,7 @@ import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.limit.ConnectionShare;
 import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.watch.WatchService.ProgressTimer;
+import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.EventSelection;
@@ -29,6 +31,7 @@ import io.leme.wire.rpc.WatchRequest;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// One client's watch stream. A client that half-closes the stream goes on watching, as in etcd.
 ///
@@ -54,6 +57,9 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     private final Future<?> progressTimer;
     private final boolean requiresLeader;
     private volatile boolean ended;
+
+    /// The user of the watchers, under the rights with which it was last checked.
+    private volatile @Nullable Caller admitted;
 
     ServerWatchStream(
             ServerCall<WatchRequest, WatchMessage> call,
@@ -118,12 +124,34 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
         return ends;
     }
 
-    /// Permission is checked when the watcher is created, and not again: as in etcd, a watcher goes
-    /// on when its user loses the permission. The refusal has the format in which Go prints a gRPC
-    /// error.
+    /// In etcd a watcher goes on when its user loses a permission. Here the stream ends, so that
+    /// its client creates the watchers again, and each is checked.
+    @Override
+    public void endIfRevoked() {
+        Caller caller = admitted;
+        if (caller != null && !caller.rights().isSameVersion(callers.nobody().rights())) {
+            admit(caller);
+        }
+    }
+
+    /// Returns the caller under the present rights.
+    private synchronized Caller admit(Caller caller) {
+        AuthState now = callers.nobody().rights();
+        Caller before = admitted;
+        if (before != null
+                && !now.isSameVersion(before.rights())
+                && !now.keepsAccess(before.identity().user(), before.rights())) {
+            end(BROKEN);
+        }
+        Caller checked = caller.under(now);
+        admitted = checked;
+        return checked;
+    }
+
+    /// The refusal has the format in which Go prints a gRPC error.
     private void create(WatcherSpec request) {
         try {
-            CallerCredentials.caller(callers).requireRead(request.selection().range());
+            admit(CallerCredentials.caller(callers)).requireRead(request.selection().range());
             stream.create(request);
         } catch (StoreErrorException refused) {
             Status status = Statuses.of(refused.error());
