@@ -14,7 +14,6 @@ import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.consensus.Health;
 import io.leme.store.consensus.LeaderView;
-import io.leme.store.consensus.Proposer;
 import io.leme.store.consensus.groupcommit.GroupCommit;
 import io.leme.store.consensus.groupcommit.GroupCommitEnvironment;
 import io.leme.store.consensus.groupcommit.GroupCommitLimits;
@@ -254,7 +253,7 @@ public final class StoreServer implements AutoCloseable {
         archive.ifPresent(it -> startArchive(it, stored, log));
         startScrubber(stored.state, log.node, halt);
         ports.open(served.services, log.node, stored.state);
-        publish(served.membership, log.proposals, log.node, served.upgrade);
+        publish(served.membership, log, stored.state, served.upgrade);
         health = Optional.of(log.node.health());
         membershipTasks = Optional.of(served.membership);
     }
@@ -450,7 +449,8 @@ public final class StoreServer implements AutoCloseable {
     }
 
     private void publish(
-            MembershipTasks membership, Proposer proposer, RatisNode node, FormatUpgrade upgrade) {
+            MembershipTasks membership, LogStage log, Applier state, FormatUpgrade upgrade) {
+        RatisNode node = log.node;
         MemberSettings member = settings.member();
         // The URLs are sorted, as in etcd.
         PublishMember self =
@@ -459,12 +459,13 @@ public final class StoreServer implements AutoCloseable {
                         member.name(),
                         member.urls().peer().stream().map(URI::toString).sorted().toList(),
                         ports.advertisedClientUrls().stream().sorted().toList());
-        var _ = membership.publish(proposer, self).thenAccept(published::complete);
+        var _ = membership.publish(log.proposals, self).thenAccept(published::complete);
         var _ =
                 published
                         .thenCompose(_ -> upgrade.beforeClients())
                         .runAfterBoth(
-                                ports.acceptClientsWhenCaughtUp(node, tasks, published, upgrade),
+                                ports.acceptClientsWhenCaughtUp(
+                                        node, tasks, published, state::awaitsBump, upgrade),
                                 () -> {
                                     MemberPorts.logConnections(node.peerStats());
                                     LOG.info("ready to serve client requests");

@@ -7,6 +7,7 @@ import io.leme.launcher.flag.UpBackup;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.DirectoryLock;
+import io.leme.store.apply.StateRestore;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import io.leme.store.archive.restore.ArchiveReader;
@@ -118,6 +119,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
             throws IOException {
         boolean rehearsal = line.isOn("--rehearsal");
         var restore = new UpRestore(data.root(), "0", rehearsal);
+        var revisions = StateRestore.afterLoss(line.optionalCount("--bump-revision"));
         if (line.isGiven("--archive-url")) {
             try (ArchiveReader archive =
                     BackupImport.open(
@@ -127,7 +129,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                 var moment = BackupImport.moment(archive, UpBackup.time(line));
                 UpRestore.KeyInstaller keys =
                         values -> install(ArchivedManifest.in(values, backup), data, rehearsal);
-                var _ = restore.run(moment, UpRestore.unusedRevisions(), keys);
+                var _ = restore.run(moment, revisions, keys);
             }
             return;
         }
@@ -143,7 +145,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
         var _ =
                 restore.run(
                         BackupImport.content(snapshot),
-                        UpRestore.unusedRevisions(),
+                        revisions,
                         _ -> install(manifest, data, rehearsal));
     }
 

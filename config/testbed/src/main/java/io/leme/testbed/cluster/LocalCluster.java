@@ -214,6 +214,9 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
             configure(member, List.of());
             var command = new ArrayList<>(settings.store().snapshotCommand());
             command.addAll(List.of("restore", snapshot.toString()));
+            if (!settings.store().isEtcd()) {
+                command.add("--bump-revision=0");
+            }
             command.addAll(identityFlags(member));
             SystemCommand.run(command.toArray(String[]::new));
         }

@@ -24,4 +24,30 @@ public sealed interface MetaChange extends Command {
     /// Ends the effect of a clock that was ahead. After its entry, the state and all revisions with
     /// a later time have this one. It has no effect before format 4.
     record SetTimeBack(long millis) implements MetaChange {}
+
+    /// Skips to `revision` and compacts there, if a restore or a forced start has left the state
+    /// waiting for that. Each member may propose one, and only the first has an effect.
+    record BumpRevision(long revision) implements MetaChange {
+        /// More than a cluster writes on average. Revisions then stay below 2^53, where JSON's
+        /// numbers end, until the year 4800.
+        private static final long REVISIONS_PER_MILLI = 100;
+
+        private static final long LEAST_BLIND_BUMP = 1_000_000_000;
+
+        /// The revisions of about four months.
+        private static final long BLIND_RANGE = 1L << 40;
+
+        /// A bump beyond all revisions that any history can have reached since `revision`.
+        ///
+        /// No cluster overtakes the time of day, so that alone is the target: a constant bump would
+        /// repeat itself at the next restore. A clock that is behind `revision` bounds nothing, but
+        /// still tells two restores apart.
+        public static BumpRevision beyond(long revision, long nowMillis) {
+            long ofClock = nowMillis * REVISIONS_PER_MILLI;
+            return new BumpRevision(
+                    ofClock > revision + 1
+                            ? ofClock
+                            : revision + LEAST_BLIND_BUMP + Math.floorMod(ofClock, BLIND_RANGE));
+        }
+    }
 }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -310,6 +311,18 @@ public final class CommandLine {
 
     public long longNumber(String flag) {
         return convert(flag, Long::valueOf, "is not a number", 0L);
+    }
+
+    /// A number that is not negative and to which another can be added, if the flag is given.
+    public OptionalLong optionalCount(String flag) {
+        if (!isGiven(flag)) {
+            return OptionalLong.empty();
+        }
+        long number = longNumber(flag);
+        if (number < 0 || number > Long.MAX_VALUE / 2) {
+            problem(flag, "is not a number from 0 to 2^62");
+        }
+        return OptionalLong.of(Math.max(0, number));
     }
 
     public double decimal(String flag) {

@@ -88,6 +88,8 @@ public final class StoreCommands {
             --initial-cluster-state new|existing = new  Create a cluster, or join one.
             --initial-cluster-token TOKEN = etcd-cluster  Token that identifies the cluster.
             --force-new-cluster  Keep the data, and remove all other members from the cluster.
+            --bump-revision N  With --force-new-cluster, add N to the revision and compact; 0 does
+                neither (default: beyond any that was used).
             --heartbeat-interval MS = 100  Milliseconds between heartbeats.
             --election-timeout MS = 1000  Milliseconds until an election starts.
             --strict-reconfig-check = true  Refuse member changes that would endanger the quorum.
@@ -252,9 +254,10 @@ public final class StoreCommands {
                     * --at TIME  Time to restore from the archive, such as 14:05, 'yesterday 14:05',
                         10m or RFC 3339 (default: the latest).
                     --at-revision N  Revision to restore from the archive.
-                    --bump-revision N = 0  Add N to the revision, so that none is reused. An
-                        --up-data-dir that has keys is bumped and marked compacted by default.
-                    --mark-compacted  Mark the history compacted, so that watchers start over.
+                    --bump-revision N  Add N to the revision; 0 keeps revision and history (default:
+                        beyond any that was used).
+                    --mark-compacted  Drop the history, so that watchers start over (default: with
+                        any bump).
                     --rehearsal  With --up-data-dir: make a copy that serves only on loopback,
                         beside the running cluster.
                     """
@@ -327,7 +330,8 @@ public final class StoreCommands {
                     * -y --yes  Do not ask for confirmation.
                     * --abort  Cancel an unfinished promotion, and remove its fence.
                     * --force  Take over from a lost source. Its latest writes may be missing.
-                    --bump-revision N = 1000000000  With --force, add N to the revision.
+                    --bump-revision N  With --force, add N to the revision (default: beyond any that
+                        was used).
                     --allow-two-writers  With --force, go on though another cluster may run.
                     * --accept-source  Do not promote: drop the copy for what the source has now.
                     """

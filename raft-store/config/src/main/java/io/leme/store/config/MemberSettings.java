@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 
 /// Settings of this member alone.
@@ -12,13 +13,15 @@ import java.util.Set;
 /// `watchProgressInterval` is at least 100 ms. If `writerIdentity` is set, only clients whose
 /// certificate has this common name may write. Without `fsync`, writes are acknowledged before they
 /// are on disk. `walDirectory` has the Raft log, if that is not in the data directory. With
-/// `forceNewCluster` the member becomes the only one of its cluster.
+/// `forceNewCluster` the member becomes the only one of its cluster, and adds `revisionBump` to its
+/// revision if that is given.
 public record MemberSettings(
         long id,
         String name,
         Path dataDirectory,
         Optional<Path> walDirectory,
         boolean forceNewCluster,
+        OptionalLong revisionBump,
         Urls urls,
         Listeners listeners,
         Security security,
@@ -55,6 +58,7 @@ public record MemberSettings(
                 dataDirectory,
                 walDirectory,
                 forceNewCluster,
+                revisionBump,
                 newUrls,
                 listeners,
                 security,

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /// Creates settings from flags, and checks that they are consistent.
@@ -70,6 +71,17 @@ final class SettingsReader {
                 cluster.orElseThrow(), member, existing, false, discovery, warnings);
     }
 
+    private OptionalLong revisionBump() {
+        if (values.given("--bump-revision").isEmpty()) {
+            return OptionalLong.empty();
+        }
+        long bump = GoSyntax.integer(values.text("--bump-revision")).orElse(-1);
+        if (bump < 0 || bump > Long.MAX_VALUE / 2) {
+            values.problem("--bump-revision", "is not a number from 0 to 2^62");
+        }
+        return OptionalLong.of(bump);
+    }
+
     private MemberSettings member(long id, Urls urls) {
         MaintenanceFlags maintenance = new MaintenanceFlags(values);
         Security security = security(urls);
@@ -79,6 +91,7 @@ final class SettingsReader {
                 directory,
                 values.path("--wal-dir"),
                 values.isOn("--force-new-cluster"),
+                revisionBump(),
                 urls,
                 new UrlFlags(values).listeners(),
                 security,

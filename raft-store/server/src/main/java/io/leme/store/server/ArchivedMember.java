@@ -119,7 +119,11 @@ final class ArchivedMember implements ArchiveSource {
     public boolean isComplete() {
         boolean awaitsSnapshot =
                 follows && phase() == FollowState.Phase.NONE && state.revision() == 1;
-        return !awaitsSnapshot && state.follow().isComplete() && state.isComplete();
+        // A timeline that began before the bump would share a revision with the one it comes from.
+        return !awaitsSnapshot
+                && !state.awaitsBump()
+                && state.follow().isComplete()
+                && state.isComplete();
     }
 
     private FollowState.Phase phase() {

@@ -6,6 +6,7 @@ import io.leme.store.apply.ApplyObserver;
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.apply.MemberRegistry;
 import io.leme.store.apply.SoleMemberReset;
+import io.leme.store.apply.StateRestore;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.InvalidSettingsException;
 import io.leme.store.config.MemberDirectory;
@@ -33,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes a member the only one of its cluster, with its ids and all its data (etcd:
-/// `--force-new-cluster`).
+/// `--force-new-cluster`). The revision is bumped, because the member may lack the latest ones.
 ///
 /// Two empty files in the data directory track the flag. While the first exists, the change is
 /// unfinished, and the next start repeats it with or without the flag. The second exists from then
@@ -125,7 +126,8 @@ final class ForcedNewCluster {
         try (Backend backend = RocksBackend.open(new StateDirectory(state).current())) {
             List<String> texts = urls.stream().map(URI::toString).toList();
             var self = new MemberRecord(id, settings.member().name(), texts, List.of());
-            members = new SoleMemberReset(self, founders(owner)).run(backend, entry);
+            var revisions = StateRestore.afterLoss(settings.member().revisionBump());
+            members = new SoleMemberReset(self, founders(owner), revisions).run(backend, entry);
         }
         log.restartAfter(entry, RatisSettingsFactory.address(urls.getFirst()), members.removed());
         MemberDirectory.mark(root, alone(owner, urls));

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -106,11 +107,13 @@ public final class MemberPorts {
     ///
     /// @param published completes when a member that lost its data votes again; such a member
     ///   accepts clients only then
+    /// @param awaitsBump whether the revision is still to be bumped, which `published` includes
     /// @param upgrade may raise the format before the first client is accepted
     public CompletableFuture<Void> acceptClientsWhenCaughtUp(
             RatisNode node,
             PeriodicTasks tasks,
             CompletableFuture<Void> published,
+            BooleanSupplier awaitsBump,
             FormatUpgrade upgrade) {
         tasks.schedule(ClientPort.STREAM_CHECK_INTERVAL, clientPort()::checkStreams);
         ClusterSettings cluster = settings.cluster();
@@ -130,6 +133,13 @@ public final class MemberPorts {
         CompletableFuture<Void> accepting =
                 wait.start()
                         .thenCompose(_ -> node.replayed())
+                        .thenCompose(_ -> {
+                            if (!awaitsBump.getAsBoolean()) {
+                                return CompletableFuture.completedFuture(null);
+                            }
+                            LOG.info("clients wait until a quorum has bumped the revision");
+                            return published;
+                        })
                         .thenCompose(_ -> upgrade.beforeClients())
                         .thenRun(clientPort()::acceptClients);
         node.leadership().addListener(wait);

@@ -6,6 +6,7 @@ import io.leme.store.apply.Applier;
 import io.leme.store.apply.MemberRecord;
 import io.leme.store.command.Command;
 import io.leme.store.command.MemberChange;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.PublishMember;
 import io.leme.store.config.ClusterSettings.MemberAddress;
 import io.leme.store.config.StoreSettings;
@@ -161,18 +162,30 @@ public final class MembershipTasks {
                         });
     }
 
-    /// Completes when the cluster knows `self`. A member that had lost its data votes again then,
-    /// because it has applied an entry that it has proposed since its start.
+    /// Completes when the cluster knows `self`, and has bumped its revision if that was due.
+    ///
+    /// A member that had lost its data votes again then, because it has applied an entry that it
+    /// has proposed since its start.
     public CompletableFuture<Void> publish(Proposer proposer, PublishMember self) {
         Voter voter = node.voter();
         return firstStart
                 .known()
                 .thenCompose(_ -> proposeUntilApplied(afterRefill(proposer), self))
+                .thenCompose(_ -> bumpIfDue(proposer))
                 .thenCompose(_ -> moveIfAlone(proposer, self))
                 .thenCompose(_ ->
                         voter.history() == Voter.History.LOST
                                 ? CompletableFuture.runAsync(() -> refilled(voter), threads.disks)
                                 : CompletableFuture.completedFuture(null));
+    }
+
+    private CompletableFuture<Void> bumpIfDue(Proposer proposer) {
+        if (!state.awaitsBump()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        var bump = BumpRevision.beyond(state.revision(), System.currentTimeMillis());
+        return proposeUntilApplied(proposer, bump)
+                .thenRun(() -> LOG.info("bumped the revision to {}", state.revision()));
     }
 
     /// As [Relocation.Move].

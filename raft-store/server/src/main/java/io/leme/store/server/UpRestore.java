@@ -35,22 +35,11 @@ import java.util.function.Function;
 /// @param maxFormat the value of `--max-storage-format`
 /// @param rehearsal whether running members are expected
 public record UpRestore(Path root, String maxFormat, boolean rehearsal) {
-    private static final long BUMP = 1_000_000_000;
-
-    /// More revisions than a cluster writes on average.
-    private static final long REVISIONS_PER_MILLI = 100;
-
     /// Puts the keys into the directory.
     @FunctionalInterface
     public interface KeyInstaller {
         /// @param values of the keys in the restored state
         void install(Function<String, Optional<byte[]>> values) throws IOException;
-    }
-
-    /// Makes watchers list again. The new revision also grows with the time of day, because a
-    /// second restore of the same backup would otherwise repeat the revisions of the first.
-    public static StateRestore unusedRevisions() {
-        return new StateRestore(BUMP, true, System.currentTimeMillis() * REVISIONS_PER_MILLI);
     }
 
     /// As `leme up` starts its store with its default address, and with ids that no other has.

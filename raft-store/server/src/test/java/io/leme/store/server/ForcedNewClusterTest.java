@@ -109,8 +109,9 @@ class ForcedNewClusterTest {
     private static void hasDataAndIdsOf(RangeResponse before, RangeResponse after) {
         assertThat(after.getKvsList()).hasSize(1).isEqualTo(before.getKvsList());
         assertThat(after.getHeader().getRaftTerm()).isGreaterThan(before.getHeader().getRaftTerm());
-        assertThat(after.getHeader().toBuilder().clearRaftTerm().build())
-                .isEqualTo(before.getHeader().toBuilder().clearRaftTerm().build());
+        assertThat(after.getHeader().getRevision()).isGreaterThan(before.getHeader().getRevision());
+        assertThat(after.getHeader().toBuilder().clearRaftTerm().clearRevision().build())
+                .isEqualTo(before.getHeader().toBuilder().clearRaftTerm().clearRevision().build());
     }
 
     private static void refusesVotesOf(long former, InProcessMember member) {

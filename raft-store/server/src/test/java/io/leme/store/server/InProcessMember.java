@@ -86,6 +86,10 @@ final class InProcessMember implements AutoCloseable {
         stop();
     }
 
+    int clientPort() {
+        return server.clientPort();
+    }
+
     ManagedChannel channel() {
         return channel;
     }

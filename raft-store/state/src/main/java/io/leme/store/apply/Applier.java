@@ -378,6 +378,11 @@ public final class Applier
         return position.revision();
     }
 
+    /// Whether no key may change before a [io.leme.store.command.MetaChange.BumpRevision].
+    public boolean awaitsBump() {
+        return admission.awaitsBump(revision());
+    }
+
     /// The [StateFormat] in use.
     public long format() {
         return cluster.format();

@@ -26,6 +26,7 @@ final class CommandAdmission {
     private volatile AuthState auth = AuthState.FRESH;
     private volatile FollowRow follow = FollowRow.NONE;
     private volatile SourceRow source = SourceRow.NONE;
+    private volatile long bumpAt = BumpRow.NONE;
 
     /// Loads the stored alarms and users.
     void load(Reader rows) {
@@ -33,6 +34,12 @@ final class CommandAdmission {
         auth = AuthTable.read(rows);
         follow = FollowRow.read(rows);
         source = SourceRow.read(rows);
+        bumpAt = BumpRow.read(rows);
+    }
+
+    /// Whether the revisions after `revision` may have been given out before.
+    boolean awaitsBump(long revision) {
+        return revision == bumpAt;
     }
 
     List<MemberAlarm> alarms() {

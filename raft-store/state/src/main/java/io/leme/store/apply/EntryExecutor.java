@@ -16,6 +16,7 @@ import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
@@ -137,6 +138,10 @@ final class EntryExecutor {
         if (keys.isFull()) {
             return new Result.Rejected(StoreError.TOO_MANY_REQUESTS);
         }
+        // A member that began empty beside restored ones does not know that it has to wait.
+        if (admission.awaitsBump(keys.revision()) && AlarmCheck.changesKeys(command)) {
+            return new Result.Rejected(StoreError.NO_LEADER);
+        }
         Optional<StoreError> refusal = admission.refusal(command, rows);
         if (refusal.isPresent()) {
             return new Result.Rejected(refusal.get());
@@ -166,6 +171,7 @@ final class EntryExecutor {
             case RaiseFormat raise -> raise(raise);
             case BeginTimeline begin -> begin(begin);
             case SetTimeBack back -> setBack(back);
+            case BumpRevision bump -> bump(bump);
             case FollowChange change -> follow(change);
         };
     }
@@ -265,6 +271,15 @@ final class EntryExecutor {
     private Result setBack(SetTimeBack back) {
         if (StateFormat.of(rows) >= StateFormat.TIME_LIMITS && back.millis() > Envelope.NO_TIME) {
             timeLimitMillis = Math.min(timeLimitMillis, back.millis());
+        }
+        return new Result.Done(keys.revision());
+    }
+
+    private Result bump(BumpRevision bump) {
+        if (admission.awaitsBump(keys.revision()) && bump.revision() > keys.revision()) {
+            BumpRow.clear(rows);
+            keys.skipTo(bump.revision(), bump.revision());
+            notifications.add(ApplyObserver::historyBroken);
         }
         return new Result.Done(keys.revision());
     }

@@ -30,12 +30,13 @@ public final class OriginRow {
 
     /// Marks a restored state, durably. The hash covers all that decides the result of a command.
     ///
-    /// @param hash of that state, which lacks the format, users, roles and alarms
+    /// @param hash of that state, which lacks the format, users, roles, alarms and [BumpRow]
     public static void write(Backend state, StateHash hash) {
         var content = new ArrayOutput(Long.BYTES);
         content.fixed64(hash.hash());
         content.varint(StateFormat.of(state));
         addRows(state, "alarm", content);
+        addRows(state, "bump", content);
         if (!AuthTable.read(state).equals(AuthState.FRESH)) {
             addRows(state, "auth", content);
         }

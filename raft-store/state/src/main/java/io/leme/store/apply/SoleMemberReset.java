@@ -16,7 +16,8 @@ import java.util.Set;
 ///
 /// @param self the remaining member, which may have been a learner or removed
 /// @param founders the state does not know those that have never started
-public record SoleMemberReset(MemberRecord self, Set<Long> founders) {
+/// @param revisions how they go on, except in a standby, whose revisions are those of its source
+public record SoleMemberReset(MemberRecord self, Set<Long> founders, StateRestore revisions) {
     public SoleMemberReset {
         founders = Set.copyOf(founders);
     }
@@ -31,8 +32,13 @@ public record SoleMemberReset(MemberRecord self, Set<Long> founders) {
         var rows = new IndexedBatch(backend, batch);
         MemberTable.keepOnly(rows, self, founders);
         TimelineRow.clear(rows);
+        StatePosition before = StatePosition.read(backend);
+        StatePosition after =
+                FollowRow.read(backend).state().isFollower()
+                        ? before
+                        : revisions.bump(before, rows);
         rows.seal();
-        StatePosition.read(backend).at(entry.index(), entry.term()).writeTo(batch);
+        after.at(entry.index(), entry.term()).writeTo(batch);
         backend.write(batch);
         backend.flush();
         return MemberTable.read(backend);

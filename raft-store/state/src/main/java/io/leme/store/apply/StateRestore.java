@@ -12,6 +12,7 @@ import io.leme.store.storage.SplitBatch;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.Table;
 import java.util.List;
+import java.util.OptionalLong;
 
 /// Turns a state from a snapshot or from another store into the initial state of a new cluster.
 ///
@@ -22,8 +23,10 @@ import java.util.List;
 ///   later revisions of the old cluster do not see the same revisions twice
 /// @param markCompacted whether all older history is marked as compacted (etcd:
 ///   `--mark-compacted`), so that watchers of the old cluster notice
-/// @param leastRevision to which a revision is raised that is lower after the bump
-public record StateRestore(long revisionBump, boolean markCompacted, long leastRevision) {
+/// @param bumpsThroughLog whether the members bump and compact when they have started, so that they
+///   agree on a revision that depends on the time ([BumpRow])
+public record StateRestore(long revisionBump, boolean markCompacted, boolean bumpsThroughLog) {
+    /// Keeps revisions and history, for a state that has lost nothing.
     public static final StateRestore DEFAULT = new StateRestore(0, false);
 
     static final long FIRST_INDEX = 1;
@@ -38,7 +41,14 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
     }
 
     public StateRestore(long revisionBump, boolean markCompacted) {
-        this(revisionBump, markCompacted, 0);
+        this(revisionBump, markCompacted, false);
+    }
+
+    /// For a state that may lack revisions that clients have seen.
+    ///
+    /// @param bump the value of `--bump-revision`, if it is given
+    public static StateRestore afterLoss(OptionalLong bump) {
+        return new StateRestore(bump.orElse(0), bump.orElse(0) > 0, bump.isEmpty());
     }
 
     /// The client URLs of the members that [#run] removes.
@@ -62,7 +72,6 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
                     "the state is in the middle of a deletion: start its member");
         }
         StatePosition before = StatePosition.read(backend);
-        long revision = Math.max(leastRevision, Math.addExact(before.revision(), revisionBump));
         Batch batch = backend.newBatch();
         var rows = new IndexedBatch(backend, batch);
         MemberTable.clear(rows);
@@ -76,11 +85,21 @@ public record StateRestore(long revisionBump, boolean markCompacted, long leastR
         AlarmTable.all(rows).stream()
                 .filter(Fence::isFence)
                 .forEach(fence -> AlarmTable.put(rows, new SwitchAlarm(fence, false)));
+        StatePosition after = bump(before, rows);
         rows.seal();
-        before.at(FIRST_INDEX, FIRST_TERM)
-                .withRevisions(revision, markCompacted ? revision : before.compactRevision())
-                .writeTo(batch);
+        after.at(FIRST_INDEX, FIRST_TERM).writeTo(batch);
         backend.write(batch);
         backend.flush();
+    }
+
+    /// Returns the position with the new revisions.
+    StatePosition bump(StatePosition before, IndexedBatch rows) {
+        long revision = Math.addExact(before.revision(), revisionBump);
+        if (bumpsThroughLog) {
+            BumpRow.write(rows, revision);
+        } else {
+            BumpRow.clear(rows);
+        }
+        return before.withRevisions(revision, markCompacted ? revision : before.compactRevision());
     }
 }

@@ -13,6 +13,7 @@ import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
@@ -83,7 +84,8 @@ final class NaiveKeySpace {
                     case Login login -> throw new UnsupportedOperationException();
                     case RaiseFormat raise -> new Result.Done(revision());
                     case BeginTimeline begin -> new Result.Done(revision());
-                    case SetTimeBack _, FollowChange _ -> new Result.Done(revision());
+                    case SetTimeBack _, BumpRevision _, FollowChange _ ->
+                            new Result.Done(revision());
                     case MemberChange change -> throw new UnsupportedOperationException();
                 };
         if (!changes.isEmpty()) {

@@ -15,6 +15,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
@@ -76,6 +77,7 @@ final class CommandReader {
             case Tags.RAISE_FORMAT -> new RaiseFormat(input.varint(), input.list(input::fixed64));
             case Tags.BEGIN_TIMELINE -> new BeginTimeline(input.fixed64(), input.fixed64());
             case Tags.SET_TIME_BACK -> new SetTimeBack(input.fixed64());
+            case Tags.BUMP_REVISION -> new BumpRevision(input.fixed64());
             case Tags.FOLLOW_TRANSITION -> FollowCodec.transition(input);
             case Tags.FOLLOW_COPY -> FollowCodec.copy(input);
             case Tags.FOLLOW_NOTE -> FollowCodec.note(input);

@@ -16,6 +16,7 @@ import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
@@ -106,8 +107,14 @@ record CommandWriter(ByteOutput output) {
             case RaiseFormat raise -> format(raise);
             case BeginTimeline begin -> timeline(begin);
             case SetTimeBack back -> time(back);
+            case BumpRevision bump -> bump(bump);
             case FollowChange change -> FollowCodec.writeChange(change, output);
         }
+    }
+
+    private void bump(BumpRevision bump) {
+        output.octet(Tags.BUMP_REVISION);
+        output.fixed64(bump.revision());
     }
 
     private void time(SetTimeBack back) {

@@ -43,6 +43,7 @@ final class Tags {
     static final int FOLLOW_TRANSITION = 31;
     static final int FOLLOW_COPY = 32;
     static final int FOLLOW_NOTE = 33;
+    static final int BUMP_REVISION = 34;
 
     static final int PREV_KV = 1;
     static final int IGNORE_VALUE = 2;

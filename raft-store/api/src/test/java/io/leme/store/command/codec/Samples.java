@@ -19,6 +19,7 @@ import io.leme.store.command.Login;
 import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
@@ -65,6 +66,7 @@ public final class Samples {
         samples.put("promote-member", new MemberChange.Promote(7));
         samples.put("begin-timeline", new BeginTimeline(7, -7));
         samples.put("set-time-back", new SetTimeBack(7));
+        samples.put("bump-revision", new BumpRevision(7));
         samples.put("raise-format", new RaiseFormat(2, List.of(7L, -7L)));
         samples.put("auth-enable", new AuthChange.Enable());
         samples.put("auth-disable", new AuthChange.Disable());

@@ -32,7 +32,7 @@ public interface ArchiveSource {
     /// before [#appliedIndex] shows that entry.
     Optional<Timeline> timeline();
 
-    /// False while a standby has no complete copy of its source.
+    /// False while a standby has no complete copy of its source, or a revision is to be bumped.
     default boolean isComplete() {
         return true;
     }

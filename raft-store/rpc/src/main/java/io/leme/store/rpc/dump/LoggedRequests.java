@@ -14,6 +14,7 @@ import io.leme.store.command.GrantLease;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.MetaChange.RaiseFormat;
 import io.leme.store.command.MetaChange.SetTimeBack;
 import io.leme.store.command.PublishMember;
@@ -73,6 +74,11 @@ final class LoggedRequests {
             case PublishMember member -> new Etcd("member_publish", published(member));
             case RaiseFormat raise -> format(raise);
             case BeginTimeline begin -> timeline(begin);
+            case BumpRevision(long revision) ->
+                    new Own(
+                            "revision_bump",
+                            "revision: " + revision,
+                            "{\"revision\":\"%d\"}".formatted(revision));
             case SetTimeBack(long millis) ->
                     new Own(
                             "time_set_back",

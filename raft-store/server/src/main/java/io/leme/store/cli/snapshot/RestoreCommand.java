@@ -15,7 +15,6 @@ import io.leme.store.server.BackupImport;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -25,14 +24,16 @@ import java.util.Optional;
 final class RestoreCommand {
     private final CommandLine line;
     private final BackupOptions backup;
-    private final long bump;
-    private final boolean markCompacted;
+    private final StateRestore revisions;
 
     RestoreCommand(CommandLine line) {
         this.line = line;
         backup = new BackupOptions(line);
-        bump = line.longNumber("--bump-revision");
-        markCompacted = line.isOn("--mark-compacted");
+        StateRestore usual = StateRestore.afterLoss(line.optionalCount("--bump-revision"));
+        revisions =
+                line.isGiven("--mark-compacted") && usual.revisionBump() > 0
+                        ? new StateRestore(usual.revisionBump(), line.isOn("--mark-compacted"))
+                        : usual;
     }
 
     int run() throws IOException {
@@ -49,8 +50,10 @@ final class RestoreCommand {
     }
 
     private void checkOptions() {
-        if (bump < 0 || (markCompacted && bump == 0)) {
-            throw new InvalidSettingsException("--mark-compacted needs a --bump-revision above 0");
+        if (line.isGiven("--mark-compacted")
+                && line.isOn("--mark-compacted")
+                        != (revisions.markCompacted() || revisions.bumpsThroughLog())) {
+            line.problem("--mark-compacted needs a --bump-revision above 0");
         }
         // Which keys and which time are restored must not be ambiguous.
         for (String flag : line.given()) {
@@ -106,29 +109,14 @@ final class RestoreCommand {
                                         Path.of(line.text("--up-data-dir")),
                                         line.text("--max-storage-format"),
                                         line.isOn("--rehearsal"))
-                                .run(source, revisions(), _ -> {})
-                        : builder.build(source, revisions());
-        System.out.println("restored revision " + hash.revision());
+                                .run(source, revisions, _ -> {})
+                        : builder.build(source, revisions);
+        if (revisions.bumpsThroughLog()) {
+            System.err.println(
+                    "The first start bumps the revision and drops the history, so that no revision"
+                            + " is used twice. --bump-revision=0 keeps both.");
+        }
+        System.out.println("restored revision " + (hash.revision() - revisions.revisionBump()));
         return 0;
-    }
-
-    /// Clients trust a directory of `leme up` that has its keys, and resume their watches at
-    /// revisions that the backup lacks.
-    private StateRestore revisions() {
-        boolean trusted =
-                line.path("--up-data-dir")
-                        .filter(root -> Files.exists(root.resolve("pki")))
-                        .isPresent();
-        if (!trusted) {
-            return new StateRestore(bump, markCompacted);
-        }
-        if (line.isGiven("--bump-revision")) {
-            return new StateRestore(
-                    bump, line.isGiven("--mark-compacted") ? markCompacted : bump > 0);
-        }
-        System.err.println(
-                "raising the revision and dropping the history, so that kubelets and other"
-                        + " watchers list again; --bump-revision=0 keeps both");
-        return UpRestore.unusedRevisions();
     }
 }

@@ -95,6 +95,7 @@ final class RestoreCommandTest {
                                 folder.archiveFlag(),
                                 folder.keysFlag(),
                                 at(),
+                                "--bump-revision=0",
                                 "--data-dir=" + other.resolve("member"))
                         .outputWith(0);
 
@@ -255,6 +256,8 @@ final class RestoreCommandTest {
     @CsvSource({
         "--name=a, name either a snapshot FILE or --archive-url URL",
         "x.db --prefix=a --prefix=b, --prefix may be given only once",
+        "x.db --bump-revision=-1, is not a number from 0",
+        "x.db --bump-revision=0 --mark-compacted, needs a --bump-revision above 0",
         "x.db --at=10m, --at needs --archive",
         "--archive=x --at=noon, --at: \"noon\" is not a time",
         "--archive=x --at=1m --at-revision=2, exclude each other",
