@@ -32,6 +32,8 @@ public final class BackupCommands {
                     * --archive-url --archive URL  Read a continuous archive instead of FILE.
                     * --at TIME  Time to restore from it, such as 14:05 (default: the latest).
                     --timeline NAME  Timeline of the archive.
+                    --bump-revision N  Add N to the revision and drop the history; 0 does neither
+                        (default: beyond any that was used).
                     """);
 
     private BackupCommands() {}
