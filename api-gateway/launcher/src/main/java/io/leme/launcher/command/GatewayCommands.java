@@ -113,6 +113,8 @@ public final class GatewayCommands {
             --moved-peers NAME=ADDRESS,...  With --moved, the new addresses of other machines.
             --force-new-cluster  After a majority of the machines is lost for good, go on with this
                 one alone. Writes that never reached it are lost.
+            --bump-revision N  With --force-new-cluster, add N to the revision and compact; 0 does
+                neither (default: beyond any that was used).
             --local-settings  For this start, ignore the settings of 'leme settings'.
             --accept-older-keys  Start although the data was last served with newer CAs or
                 encryption keys than this directory has.
