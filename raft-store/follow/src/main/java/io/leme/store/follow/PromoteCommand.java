@@ -22,6 +22,9 @@ public final class PromoteCommand implements AutoCloseable {
     /// A plan reads all keys on both sides.
     static final Duration PLAN_TIMEOUT = Duration.ofMinutes(30);
 
+    /// For a standby of an earlier release, which takes no time.
+    private static final long FALLBACK_BUMP = 1_000_000_000;
+
     private final MemberConnection connection;
     private final PrintStream out;
 
@@ -48,11 +51,27 @@ public final class PromoteCommand implements AutoCloseable {
     /// @return false if it was not confirmed
     public boolean promote(long revisionBump, boolean allowTwoWriters, Confirmation confirmation)
             throws IOException {
-        boolean forced = revisionBump > 0;
-        var request =
-                PromoteRequest.newBuilder()
-                        .setRevisionBump(revisionBump)
-                        .setAllowTwoWriters(allowTwoWriters);
+        return promote(
+                PromoteRequest.newBuilder().setRevisionBump(revisionBump),
+                allowTwoWriters,
+                confirmation);
+    }
+
+    /// Forces a promotion to a revision that the source can't have reached by `nowMillis`. A
+    /// constant bump is too small if the source has had one itself, which this standby has missed.
+    public boolean force(long nowMillis, boolean allowTwoWriters, Confirmation confirmation)
+            throws IOException {
+        return promote(
+                PromoteRequest.newBuilder().setRevisionBump(FALLBACK_BUMP).setTimeMillis(nowMillis),
+                allowTwoWriters,
+                confirmation);
+    }
+
+    private boolean promote(
+            PromoteRequest.Builder request, boolean allowTwoWriters, Confirmation confirmation)
+            throws IOException {
+        boolean forced = request.getRevisionBump() > 0;
+        request.setAllowTwoWriters(allowTwoWriters);
         out.println(
                 forced
                         ? "Checking that the source is down."
@@ -65,7 +84,7 @@ public final class PromoteCommand implements AutoCloseable {
             warn(plan);
             return true;
         }
-        show(plan, revisionBump);
+        show(plan, forced);
         if (!confirmation.isGiven()) {
             return false;
         }
@@ -101,17 +120,14 @@ public final class PromoteCommand implements AutoCloseable {
         return true;
     }
 
-    private void show(FollowStatus plan, long revisionBump) {
+    private void show(FollowStatus plan, boolean forced) {
         out.printf("Source:   %s%n", String.join(",", plan.getSourceEndpointsList()));
         out.printf(
                 "Standby:  %s, at revision %d%n",
                 connection.member().endpoint(), plan.getHeader().getRevision());
-        if (revisionBump > 0) {
+        if (forced) {
             out.println("Plan:");
-            out.printf(
-                    "  1. Add %d to the revision and mark it compacted, so that watchers list"
-                            + " again.%n",
-                    revisionBump);
+            out.println("  1. Bump the revision and compact, so that watchers list again.");
             out.println("  2. Take writes. The old cluster is not fenced, so it must stay down.");
         } else if (plan.getPhase() == Phase.PROMOTING) {
             out.println("Plan: wait for the promotion that is under way.");

@@ -3,6 +3,7 @@ package io.leme.store.follow;
 import io.leme.store.command.Fence;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.FollowState.Phase;
+import io.leme.store.command.MetaChange.BumpRevision;
 import io.leme.store.command.SourceNotes;
 import io.leme.store.config.FollowSettings;
 import io.leme.store.error.StoreError;
@@ -225,12 +226,15 @@ record Promotion(
     }
 
     private void force(PromoteRequest request) {
-        long bump = request.getRevisionBump();
         var planned = new Fence(request.getFence());
         if (replica.state().isFollower()) {
             requireLostSource(request);
         }
         long highest = Math.max(replica.revision(), monitor.sourceRevision());
+        long bump =
+                request.getTimeMillis() > 0
+                        ? BumpRevision.beyond(highest, request.getTimeMillis()).revision() - highest
+                        : request.getRevisionBump();
         if (bump < 2 || bump > Long.MAX_VALUE / 2 - highest) {
             throw new FollowException("the revision can't be bumped by " + bump);
         }

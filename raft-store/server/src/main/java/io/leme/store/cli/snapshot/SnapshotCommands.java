@@ -35,6 +35,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Runs the subcommands of `leme snapshot` and `leme import`, and `leme promote`.
 public final class SnapshotCommands {
@@ -105,8 +106,8 @@ public final class SnapshotCommands {
         line.need("--force", "--bump-revision");
         line.need("--force", "--allow-two-writers");
         line.exclude("--accept-source", "--abort", "--force");
-        long bump = line.longNumber("--bump-revision");
-        if (bump < 2) {
+        OptionalLong bump = line.optionalCount("--bump-revision");
+        if (bump.isPresent() && bump.getAsLong() < 2) {
             line.problem("--bump-revision", "is less than 2");
         }
         PrintStream out = System.out;
@@ -127,17 +128,19 @@ public final class SnapshotCommands {
                                                 "drops the copy"));
                 return accepted || dryRun ? 0 : 1;
             }
+            PromoteCommand.Confirmation asked =
+                    () ->
+                            !dryRun
+                                    && isConfirmed(
+                                            line,
+                                            "Promote this cluster",
+                                            "nothing was changed",
+                                            "promotes");
+            boolean twoWriters = line.isOn("--allow-two-writers");
             boolean promoted =
-                    command.promote(
-                            line.isOn("--force") ? bump : 0,
-                            line.isOn("--allow-two-writers"),
-                            () ->
-                                    !dryRun
-                                            && isConfirmed(
-                                                    line,
-                                                    "Promote this cluster",
-                                                    "nothing was changed",
-                                                    "promotes"));
+                    line.isOn("--force") && bump.isEmpty()
+                            ? command.force(System.currentTimeMillis(), twoWriters, asked)
+                            : command.promote(bump.orElse(0), twoWriters, asked);
             return promoted || dryRun ? 0 : 1;
         }
     }

@@ -138,8 +138,9 @@ class SwitchoverTest extends TwoSites {
             assertThatThrownBy(() -> follower.promote(1000))
                     .hasMessageContaining("another standby");
             try (var forced = follower.command(OutputStream.nullOutputStream())) {
-                assertThat(forced.promote(1000, true, () -> true)).isTrue();
+                assertThat(forced.force(1_800_000_000_000L, true, () -> true)).isTrue();
             }
+            assertThat(follower.status().getPromotedRevision()).isEqualTo(180_000_000_000_000L);
 
             source.start().alarm(AlarmRequest.AlarmAction.DEACTIVATE, rival.status().getFence());
             assertThat(rival.promote(0)).contains("Warning: two clusters take writes");
