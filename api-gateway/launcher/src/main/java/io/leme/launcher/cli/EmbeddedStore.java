@@ -167,6 +167,7 @@ public final class EmbeddedStore {
                 // A member that has lost its store must not found a second cluster.
                 "--initial-cluster-state=" + (peers.isEmpty() ? "new" : "existing"),
                 "--force-new-cluster=" + machine.forced());
+        machine.revisionBump().ifPresent(bump -> flags.add("--bump-revision=" + bump));
         if (machine.address().isEmpty()) {
             // No other member needs old entries, and a start reads all that are kept.
             flags.addFirst("--snapshot-catchup-entries=0");

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
 /// @param members the number of member processes on this machine; empty to keep that of the data
 ///   directory
 /// @param forced whether this member goes on without the others
+/// @param revisionBump what it then adds to its revision, if that is given
 /// @param localSettings whether it ignores the settings of the cluster
 /// @param acceptsOlderKeys whether it serves data that had newer keys
 /// @param singleMachineFlag a given flag that rules out other machines
@@ -31,6 +33,7 @@ public record MachineSettings(
         Optional<String> loadBalancer,
         OptionalInt members,
         boolean forced,
+        OptionalLong revisionBump,
         boolean localSettings,
         boolean acceptsOlderKeys,
         Optional<String> singleMachineFlag,
@@ -48,6 +51,7 @@ public record MachineSettings(
         balancer.map(each -> each.replaceFirst(":[0-9]+$", "")).ifPresent(names::add);
         Optional<String> address = address(line);
         address.ifPresent(names::add);
+        line.need("--force-new-cluster", "--bump-revision");
         return new MachineSettings(
                 name(line).orElse("leme"),
                 address,
@@ -55,6 +59,7 @@ public record MachineSettings(
                 balancer,
                 members(line),
                 line.isOn("--force-new-cluster"),
+                line.optionalCount("--bump-revision"),
                 line.isOn("--local-settings"),
                 line.isOn("--accept-older-keys"),
                 Stream.concat(

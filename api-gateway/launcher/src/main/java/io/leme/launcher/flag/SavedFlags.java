@@ -55,6 +55,7 @@ public record SavedFlags(
                     "--token-file",
                     "--members",
                     "--force-new-cluster",
+                    "--bump-revision",
                     "--moved",
                     "--moved-peers",
                     "--read-only",
