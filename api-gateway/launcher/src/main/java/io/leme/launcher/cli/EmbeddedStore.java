@@ -1,5 +1,6 @@
 package io.leme.launcher.cli;
 
+import io.leme.common.file.DurableFiles;
 import io.leme.common.file.OwnerOnly;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.LogQueue;
@@ -15,6 +16,7 @@ import io.leme.store.config.MemberDirectory;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.consensus.FatalErrorHandler;
 import io.leme.store.server.BackupImport;
+import io.leme.store.storage.files.LogDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -73,6 +75,19 @@ public final class EmbeddedStore {
         } catch (InvalidSettingsException damaged) {
             throw new StartupException(String.join("; ", damaged.problems()), damaged);
         }
+    }
+
+    /// Whether a member has left a file of its state or its log in this directory.
+    static boolean hasData(Path directory) throws IOException {
+        for (Path part : List.of(directory.resolve("state"), LogDirectory.in(directory))) {
+            // The store itself reports a link to a disk that is not mounted.
+            if (Files.isSymbolicLink(part)
+                    || (Files.exists(part)
+                            && DurableFiles.tree(part).stream().anyMatch(Files::isRegularFile))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// A second store in this process. Its failure interrupts the calling thread, and does not end

@@ -218,6 +218,7 @@ public record UpCommand(
         List<String> peers =
                 MachineCheck.run(settings, EmbeddedStore.existsIn(settings.data().store()));
         if (peers.isEmpty()) {
+            FirstStart.requireStoreIfServed(settings);
             UpWorkers.requireNothingLost(settings.data());
         }
         LocalMembers.awaitOrphans(settings.data());

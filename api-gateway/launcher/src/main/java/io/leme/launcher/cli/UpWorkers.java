@@ -33,17 +33,12 @@ final class UpWorkers {
 
     private UpWorkers() {}
 
-    /// Refuses to make anew what the nodes of this directory depend on. Without both store and CA,
-    /// it becomes another cluster, which they do not trust.
+    /// Refuses to make anew the keys that the nodes of this directory depend on. One without a
+    /// store is left to [FirstStart].
     static void requireNothingLost(UpDataDirectory data) throws IOException {
-        if (Files.notExists(data.workersMarker())) {
+        if (Files.notExists(data.workersMarker())
+                || (!EmbeddedStore.existsIn(data.store()) && !LocalMembers.existIn(data))) {
             return;
-        }
-        if (!EmbeddedStore.existsIn(data.store()) && !LocalMembers.existIn(data)) {
-            if (Files.notExists(data.authority())) {
-                return;
-            }
-            throw lost(data, "its store", LOST_PODS);
         }
         requireKeys(data);
         if (new MachineFiles(data)
@@ -55,7 +50,7 @@ final class UpWorkers {
         }
     }
 
-    /// Refuses a store that starts but holds no cluster, as one without its log and state does.
+    /// Refuses a store that starts but holds no cluster, as with another prefix.
     static void requireObjects(UpDataDirectory data, UpStore store) {
         if (Files.notExists(data.workersMarker())) {
             return;

@@ -142,6 +142,9 @@ class SeveralMachinesTest {
         TestMachine a = machine("a").found();
         a.close();
         Path lost = Files.move(a.data.resolve("store"), folder.resolve("lost"));
+        // As with a CA that an operator has prepared.
+        Files.delete(a.data.resolve("endpoints.properties"));
+        Files.delete(a.data.resolve("pki/front-proxy/client.crt"));
 
         a.start(a.ports(), "--bind-address=127.0.0.1");
 

@@ -72,7 +72,7 @@ final class WorkersRestartTest {
         DurableFiles.deleteTree(directory.store().resolve("raft"));
         DurableFiles.deleteTree(directory.store().resolve("state"));
         assertThatThrownBy(() -> new InProcessCluster(data))
-                .hasMessageContaining("/registry/ is missing");
+                .hasMessageContaining("its store is missing");
 
         DurableFiles.deleteTree(directory.store());
         assertThatThrownBy(() -> new InProcessCluster(data))
@@ -80,9 +80,10 @@ final class WorkersRestartTest {
         // As a mount point without its disk.
         Files.createDirectory(directory.store());
         assertThatThrownBy(() -> new InProcessCluster(data))
-                .hasMessageContaining("delete " + directory.workersMarker());
+                .hasMessageContaining("move " + directory.keys());
 
-        Files.delete(directory.workersMarker());
+        DurableFiles.deleteTree(directory.keys());
+        DurableFiles.deleteTree(directory.store());
         new InProcessCluster(data).close();
     }
 
