@@ -8,15 +8,20 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.ClusterStore;
 import io.leme.machinery.pki.PkiException;
+import io.leme.store.apply.Ancestry;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import io.leme.store.cli.snapshot.SnapshotCommands;
+import io.leme.store.config.MemberDirectory;
 import io.leme.store.offline.WorkDirectory;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.store.server.BackupTarget;
+import io.leme.store.server.RestoreRecord;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
@@ -48,18 +53,9 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
         UpDataDirectory data = directory(line);
         try {
             List<String> urls = List.of(UpEndpoints.read(data).store().split(","));
-            if (Files.notExists(keyFile) && line.isOn("--create-key")) {
-                DurableFiles.writeSecret(keyFile, ArchiveKeys.generate(new SecureRandom()));
-                DurableFiles.sync(keyFile.toAbsolutePath().resolveSibling(""));
-                errors.println("Created " + keyFile + ". Keep a copy apart from the backups.");
-            } else if (Files.notExists(keyFile)) {
-                throw new IOException(keyFile + " does not exist; --create-key generates a key");
-            }
-            if (Files.isDirectory(file)
-                    || (Files.exists(file) && Files.isSameFile(file, keyFile))) {
-                throw new IOException(file + " is a directory or the key; name another file");
-            }
-            save(new BackupFile(ArchiveKeys.read(keyFile)), data, currentMember(data, urls), file);
+            var target = BackupTarget.of(file);
+            requireKey(keyFile, line.isOn("--create-key"), target);
+            save(keyFile, data, currentMember(data, urls), target);
         } catch (IOException | StorageException | UncheckedIOException failure) {
             throw new IOException(SnapshotCommands.describe(failure), failure);
         }
@@ -99,9 +95,30 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
                         .formatted(problem));
     }
 
-    private void save(BackupFile backup, UpDataDirectory data, String url, Path file)
+    private static void requireKey(Path keyFile, boolean creates, BackupTarget target)
+            throws IOException {
+        if (target.file().normalize().equals(keyFile.toAbsolutePath().normalize())) {
+            throw new IOException(keyFile + " is the key; name another file for the backup");
+        }
+        if (isMissing(keyFile) && target.isTaken()) {
+            throw target.refusal(
+                    keyFile
+                            + " does not exist, and a new key would not open it. Put your copy of the key there");
+        }
+        if (isMissing(keyFile) && !creates) {
+            throw new IOException(keyFile + " does not exist; --create-key generates a key");
+        }
+    }
+
+    /// A link to a disk that is not mounted names a key that exists.
+    private static boolean isMissing(Path keyFile) {
+        return Files.notExists(keyFile, LinkOption.NOFOLLOW_LINKS);
+    }
+
+    /// A new key is published only with its first backup, so that a failure leaves none.
+    private void save(Path keyFile, UpDataDirectory data, String url, BackupTarget target)
             throws IOException, InterruptedException {
-        Path draft = file.resolveSibling(file.getFileName() + ".part");
+        Path draft = target.draft();
         var options =
                 Set.of(
                         StandardOpenOption.CREATE,
@@ -115,6 +132,11 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
             }
             long millis;
             try (var work = new WorkDirectory(Path.of(System.getProperty("java.io.tmpdir")))) {
+                Path key = isMissing(keyFile) ? work.path().resolve("key") : keyFile;
+                if (!key.equals(keyFile)) {
+                    DurableFiles.writeSecret(key, ArchiveKeys.generate(new SecureRandom()));
+                }
+                var backup = new BackupFile(ArchiveKeys.read(key));
                 millis = write(backup, data, url, member, channel);
                 channel.force(true);
                 backup.verify(
@@ -122,16 +144,47 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
                         Channels.newInputStream(channel.position(0)),
                         work.path(),
                         RocksBackend::verifyFile);
-                DurableFiles.move(draft, file);
+                requireOlder(target, backup, channel, isRehearsal(data));
+                if (!key.equals(keyFile)) {
+                    DurableFiles.sync(Files.copy(key, keyFile));
+                    DurableFiles.sync(keyFile.toAbsolutePath().resolveSibling(""));
+                    errors.println("Created " + keyFile + ". Keep a copy apart from the backups.");
+                }
+                DurableFiles.move(draft, target.file());
             } catch (IOException | InterruptedException | RuntimeException failure) {
                 Files.deleteIfExists(draft);
                 throw failure;
             }
-            out.println("Saved and verified " + file);
+            out.println("Saved and verified " + target.file());
             record(member, millis);
         } catch (StoreException unavailable) {
             throw new IOException(url + ": " + unavailable.getMessage(), unavailable);
         }
+    }
+
+    /// Reads the draft through its channel, because closing another one would end the lock.
+    ///
+    /// @param rehearsal whether the backup that was restored here belongs to a cluster that goes on
+    private static void requireOlder(
+            BackupTarget target, BackupFile backup, FileChannel draft, boolean rehearsal)
+            throws IOException {
+        target.requireOlder(
+                () -> {
+                    try (InputStream old = Files.newInputStream(target.file())) {
+                        return BackupTarget.inspect(backup, target.file(), old);
+                    }
+                },
+                () -> {
+                    InputStream content = Channels.newInputStream(draft.position(0));
+                    Ancestry own = BackupTarget.inspect(backup, target.draft(), content);
+                    return rehearsal ? own.withoutParent() : own;
+                });
+    }
+
+    private static boolean isRehearsal(UpDataDirectory data) throws IOException {
+        var owner = MemberDirectory.owner(data.store());
+        return owner.isPresent()
+                && RestoreRecord.in(data.root(), owner.get().clusterId()).rehearsal();
     }
 
     /// A running machine can read all data of its cluster. So its keys fit a snapshot if they were

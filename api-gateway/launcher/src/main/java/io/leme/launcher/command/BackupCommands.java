@@ -9,7 +9,8 @@ public final class BackupCommands {
                     "backup FILE",
                     "Save data, keys and settings in one encrypted file",
                     """
-                    Run it on a machine of 'leme up'. FILE is replaced only by a verified backup.
+                    Run it on a machine of 'leme up'. It is verified, and replaces only an older
+                    backup of the same cluster and key.
                     $ leme backup leme.backup --key-file backup.key --create-key
                     * --key-file FILE  Key that encrypts the backup. Required.
                     * --create-key  Generate that file if it does not exist.

@@ -87,6 +87,7 @@ public record StateRestore(long revisionBump, boolean markCompacted, boolean bum
                 .forEach(fence -> AlarmTable.put(rows, new SwitchAlarm(fence, false)));
         StatePosition after = bump(before, rows);
         rows.seal();
+        Ancestry.branch(backend, batch);
         after.at(FIRST_INDEX, FIRST_TERM).writeTo(batch);
         backend.write(batch);
         backend.flush();

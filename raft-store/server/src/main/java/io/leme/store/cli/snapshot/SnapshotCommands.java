@@ -19,6 +19,7 @@ import io.leme.store.offline.SnapshotStatus;
 import io.leme.store.offline.etcd.EtcdSnapshot;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.server.BackupImport;
+import io.leme.store.server.BackupTarget;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
 import io.leme.store.storage.rocksdb.RocksBackend;
@@ -71,11 +72,14 @@ public final class SnapshotCommands {
 
     private static int save(CommandLine line) throws IOException {
         Path file = Path.of(line.operands().getFirst());
-        Path draft = file.resolveSibling(file.getFileName() + ".part");
+        var target = BackupTarget.of(file);
+        Path draft = target.draft();
         try {
             SnapshotDownload.ofFirstAvailable(members(line, System.getenv())).to(draft);
             new SnapshotFile(draft).verifyFiles(RocksBackend::verifyFile);
-            DurableFiles.move(draft, file);
+            target.requireOlder(
+                    () -> BackupTarget.inspect(target.file()), () -> BackupTarget.inspect(draft));
+            DurableFiles.move(draft, target.file());
         } finally {
             Files.deleteIfExists(draft);
         }

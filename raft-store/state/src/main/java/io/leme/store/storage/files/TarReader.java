@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Unpacks archives of a [TarWriter], which hold the regular files of one directory. Refuses all
@@ -37,6 +38,18 @@ public final class TarReader {
     /// @param roomBytes the size above which a file is refused
     public void inspect(Path directory, long roomBytes, Consumer<Path> check) throws IOException {
         unpack(directory, roomBytes, check.andThen(DurableFiles::deleteTree));
+    }
+
+    /// As [#unpack(Path)], but deletes each file that is not `wanted` before it reads the next.
+    public void unpackOnly(Path directory, Predicate<Path> wanted) throws IOException {
+        unpack(
+                directory,
+                Long.MAX_VALUE,
+                file -> {
+                    if (!wanted.test(file)) {
+                        DurableFiles.deleteTree(file);
+                    }
+                });
     }
 
     private void unpack(Path directory, long roomBytes, Consumer<Path> unpacked)
