@@ -11,6 +11,8 @@ import java.util.function.Function;
 /// Lists the pieces of an archive, from their names alone. Objects with other names are ignored.
 /// The order of the results does not depend on that of the bucket.
 public final class Catalog {
+    private static final String LEFT = "/left/";
+
     private final Bucket bucket;
 
     /// Takes the segments of a listing.
@@ -40,6 +42,21 @@ public final class Catalog {
     /// By their terms. The last one counts.
     public List<HeadName> heads(Timeline timeline) throws IOException {
         return all(HeadName.folder(timeline), name -> HeadName.parse(timeline, name));
+    }
+
+    /// The name of an empty object, by which a follower records that the cluster has reached this
+    /// index in a later timeline, which it does not find here.
+    public static String leftMark(Timeline timeline, long index) {
+        return timeline + LEFT + index;
+    }
+
+    /// The highest index of a [#leftMark], or -1.
+    public long leftAt(Timeline timeline) throws IOException {
+        return all(timeline + LEFT, name -> Optional.of(name.substring(name.lastIndexOf('/') + 1)))
+                .stream()
+                .filter(index -> index.matches("\\d{1,18}"))
+                .mapToLong(Long::parseLong)
+                .reduce(-1, Math::max);
     }
 
     /// Passes the segments that hold an entry after `index`, ordered by their last entries. They

@@ -95,6 +95,11 @@ public final class ArchiveReader implements AutoCloseable {
         return !catalog.bases(timeline).isEmpty();
     }
 
+    /// Whether the cluster has gone on after the end of a timeline that nobody has named.
+    boolean isOutdated(TimelineContents timeline) throws IOException {
+        return only.isEmpty() && catalog.leftAt(timeline.timeline()) > timeline.endIndex();
+    }
+
     /// At least one, oldest first.
     List<Timeline> timelines() throws IOException {
         List<Timeline> all = catalog.timelines();

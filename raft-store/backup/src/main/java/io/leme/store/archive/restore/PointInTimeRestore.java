@@ -41,8 +41,17 @@ public final class PointInTimeRestore implements DataDirectoryBuilder.Source {
                 .ifPresent(problem -> log.warn(problem + "; the end of the archive is unknown"));
 
         switch (point) {
-            case RestorePoint.End _ ->
-                    replay(timeline, timeline.bases(), Optional.empty(), directory);
+            case RestorePoint.End _ -> {
+                if (archive.isOutdated(timeline)) {
+                    throw TimelineChoice.refusal(
+                            "the cluster has gone on in a timeline that is not here; look for it at"
+                                    + " the --archive-url of the other members. To restore the"
+                                    + " older state, name it with --timeline",
+                            List.of(timeline),
+                            log);
+                }
+                replay(timeline, timeline.bases(), Optional.empty(), directory);
+            }
             case RestorePoint.AtTime(long millis) -> {
                 TimeWindow window = TimeWindow.find(archive, timeline, millis, log);
                 List<BaseName> bases =

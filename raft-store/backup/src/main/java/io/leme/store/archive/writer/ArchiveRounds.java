@@ -1,5 +1,7 @@
 package io.leme.store.archive.writer;
 
+import io.leme.store.archive.format.BadPieceException;
+import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Head;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.Timeline;
@@ -30,6 +32,9 @@ final class ArchiveRounds {
 
     /// The writer, until it has had one attempt after the end of its term.
     private @Nullable TermWriter undrained;
+
+    /// The last timeline of which this follower has found no head.
+    private @Nullable Timeline sought;
 
     private long followDueMillis;
     private long remindMillis;
@@ -94,6 +99,33 @@ final class ArchiveRounds {
             archive.progress().archived(head.end().index());
         } else if (archive.progress().hasSeen(timeline)) {
             throw new IOException("%s no longer holds %s".formatted(archive.bucket(), timeline));
+        } else {
+            // `leme status` takes a head that only the leader knows for an archive that isn't
+            // shared.
+            followDueMillis = 0;
+            if (!timeline.equals(sought)) {
+                markLeft(timeline);
+                sought = timeline;
+            }
+        }
+    }
+
+    /// The leader may write to another place under the same URL. The mark keeps a restore from
+    /// taking the end of the cluster's last timeline here for its latest state.
+    private void markLeft(Timeline current) throws IOException {
+        for (Timeline earlier : archive.catalog().timelines().reversed()) {
+            List<HeadName> heads = archive.catalog().heads(earlier);
+            if (earlier.equals(current) || heads.isEmpty()) {
+                continue;
+            }
+            try {
+                if (archive.pieces().readHead(heads.getLast()).clusterId() == source.clusterId()) {
+                    archive.bucket().put(Catalog.leftMark(earlier, source.appliedIndex()), _ -> {});
+                    return;
+                }
+            } catch (BadPieceException ofOtherKeys) {
+                LOG.debug("archive: {} is not marked", earlier, ofOtherKeys);
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import io.leme.store.apply.StateUnderTest;
 import io.leme.store.archive.bucket.FaultyBucket;
 import io.leme.store.archive.bucket.FolderBucket;
 import io.leme.store.archive.format.ArchiveKeys;
+import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.Head;
 import io.leme.store.archive.format.HeadName;
 import io.leme.store.archive.format.PieceCipher;
@@ -310,6 +311,20 @@ final class PointInTimeRestoreTest {
         assertThat(restore(new AtTime(16_999)).revision()).isEqualTo(26);
         assertThat(restore(new AtTime(19_000)).revision()).isEqualTo(27);
         assertThat(lines).endsWith("reached revision 27");
+    }
+
+    @Test
+    void theEndOfATimelineThatTheClusterHasLeftIsRestoredOnlyByName() throws IOException {
+        var bucket = new FolderBucket(folder);
+        bucket.put(Catalog.leftMark(sample.timeline, SampleArchive.ENTRIES), _ -> {});
+        assertThat(restore(new RestorePoint.End())).isEqualTo(sample.hashes.getLast());
+
+        bucket.put(Catalog.leftMark(sample.timeline, SampleArchive.ENTRIES + 1), _ -> {});
+
+        assertRefused(new RestorePoint.End(), "has gone on", "--timeline");
+        assertThat(restore(new AtTime(3000))).isEqualTo(sample.hashes.get(3));
+        chosen = Optional.of(sample.timeline);
+        assertThat(restore(new RestorePoint.End())).isEqualTo(sample.hashes.getLast());
     }
 
     private FollowState becomeFollower() throws IOException {

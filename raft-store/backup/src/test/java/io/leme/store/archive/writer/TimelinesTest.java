@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BaseName;
+import io.leme.store.archive.format.Catalog;
 import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Timeline;
 import io.leme.store.archive.writer.FakeCluster.Member;
@@ -120,6 +121,19 @@ final class TimelinesTest {
         cluster.cipher = keys;
         assertThat(cluster.member().elect().rounds(1).progress.gaps()).isZero();
         assertThat(cluster.timeline).isEqualTo(encrypted);
+    }
+
+    @Test
+    void aFollowerThatLacksTheCurrentTimelineMarksTheOneThatItHas() throws IOException {
+        var catalog = new Catalog(cluster.bucket);
+        long end = cluster.head().end().index();
+        leader.stepDown().rounds(11);
+        assertThat(catalog.leftAt(first.timeline())).isNegative();
+
+        leader.beginTimeline(cluster.timeline, new Timeline(first.timeline().id() + 1));
+        leader.rounds(11);
+
+        assertThat(catalog.leftAt(first.timeline())).isGreaterThan(end);
     }
 
     /// Lets a new leader of `other` archive for longer than the retention.
