@@ -81,10 +81,11 @@ groups:
           etcd_mvcc_db_total_size_in_bytes{job="leme-store"} / etcd_server_quota_backend_bytes{job="leme-store"} > 0.9
           or etcd_mvcc_db_total_size_in_bytes{job="leme-store"}
           / (etcd_mvcc_db_total_size_in_bytes{job="leme-store"} + leme_store_disk_available_bytes{job="leme-store"}) > 0.9
+          or leme_store_disk_available_bytes{job="leme-store"} < clamp_max(etcd_server_quota_backend_bytes{job="leme-store"} / 10, 1e9)
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} uses {{ $value | humanizePercentage }} of what its quota and its disk allow"
+          summary: "{{ $labels.instance }} is nearly out of the space that its quota and its disk allow"
       - alert: LemeStoreAlarm
         expr: etcd_debugging_server_alarms{job="leme-store"} > 0
         labels: {severity: critical}
@@ -116,6 +117,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} does not find the pieces that the last moment of the archive needs"
+      - alert: LemeArchiveNotShared
+        expr: >-
+          leme_archive_complete_timestamp_seconds{job="leme-store"}
+          < on (job) group_left max by (job) (leme_archive_complete_timestamp_seconds{job="leme-store"}) - 300
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} does not see what the other members archive"
       - alert: LemeArchiveClockJump
         expr: >-
           increase(leme_archive_clock_jumps_total{job="leme-store"}[1h]) > 0
@@ -227,10 +236,26 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "A change of CAs or encryption keys is unfinished: see 'leme status'"
+      - alert: LemeArchiveUnencrypted
+        expr: max by (job, kind) (leme_cluster_problems{job="leme-gateway",kind=~"plain_archive"}) > 0
+        for: 25m
+        labels: {severity: warning}
+        annotations:
+          summary: "The archive is not encrypted, and lacks the cluster's keys: see 'leme status'"
+      - alert: LemeBackupMissing
+        expr: max by (job, kind) (leme_cluster_problems{job="leme-gateway",kind=~"no_backup"}) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The cluster has no backup: see 'leme status'"
+      # An archive stands in only if all members see it, and the cluster can be restored from it.
       - alert: LemeBackupOld
         expr: >-
           time() - max(leme_backup_timestamp_seconds{job="leme-gateway"}) > 2 * 86400
-          unless time() - max(leme_archive_complete_timestamp_seconds{job="leme-store"}) < 2 * 86400
+          unless (time() - max(leme_archive_complete_timestamp_seconds{job="leme-store"}) < 2 * 86400
+          unless max(leme_archive_complete_timestamp_seconds{job="leme-store"}) - min(leme_archive_complete_timestamp_seconds{job="leme-store"}) > 300
+          unless min(leme_archive_restorable{job="leme-store"}) == 0
+          unless max(leme_cluster_problems{job="leme-gateway",kind="plain_archive"}) > 0)
         for: 10m
         labels: {severity: warning}
         annotations:

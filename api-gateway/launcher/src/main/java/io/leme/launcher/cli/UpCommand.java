@@ -10,6 +10,7 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.ArchiveCheck;
 import io.leme.launcher.machine.ClusterCatchUp;
 import io.leme.launcher.machine.ClusterRoutes;
 import io.leme.launcher.machine.ClusterStore;
@@ -217,6 +218,7 @@ public record UpCommand(
         UpRestoreCommand.requireFinished(settings.data());
         List<String> peers =
                 MachineCheck.run(settings, EmbeddedStore.existsIn(settings.data().store()));
+        ArchiveCheck.ofStart(settings);
         if (peers.isEmpty()) {
             FirstStart.requireStoreIfServed(settings);
             UpWorkers.requireNothingLost(settings.data());

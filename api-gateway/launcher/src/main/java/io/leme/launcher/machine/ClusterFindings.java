@@ -5,6 +5,8 @@ import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.launcher.machine.MachinesReport.Finding;
 import io.leme.launcher.machine.MachinesReport.Kind;
 import io.leme.machinery.pki.ClusterKeys.Phase;
+import io.leme.machinery.pki.PemFiles;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,18 +15,50 @@ import java.util.stream.Stream;
 
 /// Turns the [ClusterRecord] and the [MachineFacts] into problems for `leme status`.
 final class ClusterFindings {
+    /// A day, and the hour by which certificates are backdated.
+    private static final Duration MAX_AGE_WITHOUT_BACKUP = Duration.ofHours(25);
+
     private final List<Finding> found = new ArrayList<>();
 
     private ClusterFindings() {}
 
-    static List<Finding> of(MachineContext context, Optional<LocalMachine> local) {
+    /// @param lacksBackup whether there are several machines, and nothing to restore them from
+    static List<Finding> of(
+            MachineContext context, Optional<LocalMachine> local, boolean lacksBackup) {
         var findings = new ClusterFindings();
         local.ifPresentOrElse(
                 findings::addCluster,
                 () ->
                         findings.addRemembered(
                                 context.machine().name(), context.start().remembered().stream()));
+        findings.addBackups(context, lacksBackup);
         return findings.found;
+    }
+
+    private void addBackups(MachineContext context, boolean lacksBackup) {
+        if (ArchiveCheck.isPlain(context.machine().flags())) {
+            add(
+                    Kind.PLAIN_ARCHIVE,
+                    "The archive is not encrypted and lacks the cluster's keys, so it is no backup.",
+                    "Make a key with 'openssl rand -base64 32 >FILE', and keep a copy elsewhere. "
+                            + (context.machine().singleMachineFlag().isPresent()
+                                    ? "Restart with --archive-key-file FILE."
+                                    : "Run 'leme settings set --archive-key-file FILE', and restart the machines in turn.")
+                            + " Delete the archive's older timelines when you no longer need them.");
+        }
+        if (lacksBackup && age(context).compareTo(MAX_AGE_WITHOUT_BACKUP) > 0) {
+            add(
+                    Kind.NO_BACKUP,
+                    "The cluster is more than a day old, and has no backup.",
+                    "Run 'leme backup FILE --key-file KEY --create-key' daily, or 'leme settings set"
+                            + " --archive-url URL --archive-key-file KEY'.");
+        }
+    }
+
+    /// That of the CA, which all machines share and a restore keeps.
+    private static Duration age(MachineContext context) {
+        var authority = PemFiles.certificates(context.data().authority()).getFirst();
+        return Duration.between(authority.getNotBefore().toInstant(), context.clock().instant());
     }
 
     private void addCluster(LocalMachine local) {

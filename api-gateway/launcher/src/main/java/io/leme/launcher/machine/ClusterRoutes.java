@@ -113,7 +113,7 @@ public final class ClusterRoutes implements AutoCloseable {
                                 handler("POST", each -> forApplicant(each, Admissions::join)));
         var metrics =
                 new ClusterMetrics(
-                        () -> report(LastBackup.UNKNOWN).counts(),
+                        () -> report(LastBackup.read(context.store())).counts(),
                         () -> LastBackup.read(context.store()).time());
         return new ProgramRoutes(authorized, open, Optional.of(metrics), revocations);
     }

@@ -9,7 +9,7 @@ import java.util.Optional;
 ///
 /// @param epochMillis 0 if no backup has been taken, and -1 if that is unknown
 record LastBackup(long epochMillis) {
-    static final LastBackup UNKNOWN = new LastBackup(-1);
+    private static final LastBackup UNKNOWN = new LastBackup(-1);
     private static final String KEY = "leme/cluster/backup";
 
     /// Needs no quorum, and waits only briefly, because the status must not hang with the store.

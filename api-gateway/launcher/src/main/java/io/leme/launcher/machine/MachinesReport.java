@@ -3,6 +3,7 @@ package io.leme.launcher.machine;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.leme.launcher.machine.ClusterRecord.Machine;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,8 +14,13 @@ import java.util.stream.Stream;
 /// What `leme status` can learn only from `leme up`.
 ///
 /// @param local whether the members are those of `--members`
+/// @param archiveHasKeys whether each machine would put the keys and settings into the archive
 record MachinesReport(
-        boolean local, List<Entry> machines, List<Finding> problems, LastBackup backup) {
+        boolean local,
+        List<Entry> machines,
+        List<Finding> problems,
+        LastBackup backup,
+        boolean archiveHasKeys) {
     /// A machine that has started, with the URL of its gateway.
     record Entry(String name, String gateway) {}
 
@@ -34,7 +40,9 @@ record MachinesReport(
         REMEMBERED_FLAG("LemeFlagsMislead"),
         OVERRIDDEN_FLAG("LemeFlagsMislead"),
         CA_REPLACEMENT("LemeKeyChangeUnfinished"),
-        ENCRYPTION_KEYS("LemeKeyChangeUnfinished");
+        ENCRYPTION_KEYS("LemeKeyChangeUnfinished"),
+        PLAIN_ARCHIVE("LemeArchiveUnencrypted"),
+        NO_BACKUP("LemeBackupMissing");
 
         final String alert;
 
@@ -57,8 +65,21 @@ record MachinesReport(
                         .filter(Machine::hasStarted)
                         .map(each -> new Entry(each.name(), each.report().gateway()))
                         .toList();
+        boolean archiveHasKeys =
+                ArchiveCheck.isEncrypted(context.machine().flags())
+                        && !context.settings().follows()
+                        && Files.notExists(context.data().backupMarker())
+                        && record.machines().stream()
+                                .filter(Machine::hasStarted)
+                                .allMatch(each ->
+                                        each.report().settings().containsKey(ArchiveCheck.KEY));
+        boolean lacksBackup = started.size() > 1 && backup.epochMillis() == 0 && !archiveHasKeys;
         return new MachinesReport(
-                context.hasLocalMembers(), started, ClusterFindings.of(context, machine), backup);
+                context.hasLocalMembers(),
+                started,
+                ClusterFindings.of(context, machine, lacksBackup),
+                backup,
+                archiveHasKeys);
     }
 
     MachinesReport with(List<Finding> further) {

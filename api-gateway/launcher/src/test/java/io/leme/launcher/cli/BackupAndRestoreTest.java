@@ -216,7 +216,11 @@ class BackupAndRestoreTest {
     @Test
     void theRehearsalOfASnapshotDoesNotTakeTheArchiveFromTheSettings() throws Exception {
         TestMachine a = machine("a").found();
-        a.leme().output("settings set --archive-url " + folder.resolve("archive"));
+        Files.writeString(key(), ArchiveKeys.generate(new SecureRandom()));
+        a.leme()
+                .output(
+                        "settings set --archive-url %s --archive-key-file %s"
+                                .formatted(folder.resolve("archive"), key()));
         Path file = snapshot(a);
         TestMachine copy = machine("copy");
         DataDirectory.copy(a.data.resolve("pki"), Files.createDirectory(copy.data).resolve("pki"));

@@ -39,11 +39,13 @@ final class UpFollowTest {
         String follow = "--follow=127.0.0.1:" + port;
         Path data = folder.resolve("view");
         String archive = "--archive-url=" + folder.resolve("archive");
+        Path keys = Files.writeString(folder.resolve("key"), "A".repeat(43));
+        String key = "--archive-key-file=" + keys;
         var terminal = new TestTerminal(folder).with("KUBECONFIG", data.resolve("kubeconfig"));
         try (var source = source("first", port)) {
             putMap(source, "map", "red", "helm");
             bindAnonymous(source);
-            try (var view = new InProcessCluster(data, follow, archive)) {
+            try (var view = new InProcessCluster(data, follow, archive, key)) {
                 awaitTimelines(1);
                 putMap(source, "map", "green", "kubectl-edit");
                 Eventually.assertEventually(() -> assertThat(view.get(MAPS)).contains("green"));
@@ -67,16 +69,23 @@ final class UpFollowTest {
         }
         assertThatThrownBy(() -> new InProcessCluster(data))
                 .hasMessageContaining("start it with --follow=http://127.0.0.1:" + port);
-        try (var view = new InProcessCluster(data, follow, archive, "--follow-accept-any-source")) {
+        try (var view =
+                new InProcessCluster(data, follow, archive, key, "--follow-accept-any-source")) {
             assertThat(view.get("/readyz")).isEqualTo("ok");
             assertThat(view.client().get(MAPS).headers().allValues("Warning"))
                     .anyMatch(warning -> warning.contains("behind its source"));
             assertThat(view.get(MAPS)).contains("green");
             replaceSource(view, port);
         }
-        assertThat(snapshot("verify", archive)).isZero();
+        assertThat(snapshot("verify", archive, key)).isZero();
         Path restored = folder.resolve("restored");
-        assertThat(snapshot("restore", archive, "--at-revision=5", "--up-data-dir=" + restored))
+        assertThat(
+                        snapshot(
+                                "restore",
+                                archive,
+                                key,
+                                "--at-revision=5",
+                                "--up-data-dir=" + restored))
                 .isZero();
         assertThatThrownBy(() -> new InProcessCluster(restored, follow))
                 .hasMessageContaining("holds other data");

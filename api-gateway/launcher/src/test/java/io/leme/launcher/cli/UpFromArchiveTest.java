@@ -10,11 +10,12 @@ import io.leme.fixtures.Promised;
 import io.leme.launcher.process.RawClient;
 import io.leme.machinery.codec.syntax.YamlDocument;
 import io.leme.store.archive.bucket.FolderBucket;
+import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.Catalog;
-import io.leme.store.archive.format.PieceCipher;
 import io.leme.store.archive.format.Pieces;
 import io.leme.store.cli.snapshot.SnapshotCommands;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -33,9 +34,15 @@ final class UpFromArchiveTest {
     void bothShowTheClusterOfThatMoment() throws Exception {
         Path data = folder.resolve("data");
         Path archive = folder.resolve("archive");
-        String at = "--at=" + archiveTwoObjects(data, archive);
+        Path key = Files.writeString(folder.resolve("key"), "A".repeat(43));
+        String at = "--at=" + archiveTwoObjects(data, archive, key);
 
-        try (var copy = new InProcessCluster(folder.resolve("copy"), "--from=" + archive, at)) {
+        try (var copy =
+                new InProcessCluster(
+                        folder.resolve("copy"),
+                        "--from=" + archive,
+                        "--from-key-file=" + key,
+                        at)) {
             assertThat(copy.get(MAPS)).contains("earlier").doesNotContain("later");
         }
 
@@ -43,7 +50,13 @@ final class UpFromArchiveTest {
         String seen = "2";
         for (int round = 0; round < 2; round++) {
             DurableFiles.deleteTree(data.resolve("store"));
-            var words = List.of("restore", "--archive=" + archive, at, "--up-data-dir=" + data);
+            var words =
+                    List.of(
+                            "restore",
+                            "--archive=" + archive,
+                            "--archive-key-file=" + key,
+                            at,
+                            "--up-data-dir=" + data);
             assertThat(SnapshotCommands.run(StoreCommands.SNAPSHOT, words)).isZero();
             try (var restored = new InProcessCluster(data)) {
                 create(restored.client(), "afterwards");
@@ -68,8 +81,10 @@ final class UpFromArchiveTest {
     }
 
     /// Returns a time between the two.
-    private static Instant archiveTwoObjects(Path data, Path archive) throws Exception {
-        try (var cluster = new InProcessCluster(data, "--archive-url=" + archive)) {
+    private static Instant archiveTwoObjects(Path data, Path archive, Path key) throws Exception {
+        try (var cluster =
+                new InProcessCluster(
+                        data, "--archive-url=" + archive, "--archive-key-file=" + key)) {
             Eventually.assertEventually(
                     () -> assertThat(archive).isDirectoryRecursivelyContaining("glob:**.head"));
             create(cluster.client(), "earlier");
@@ -80,16 +95,16 @@ final class UpFromArchiveTest {
             long written = System.currentTimeMillis();
             Eventually.assertEventually(
                     Promised.ARCHIVE_HEAD,
-                    () -> assertThat(completeMillis(archive)).isGreaterThan(written));
+                    () -> assertThat(completeMillis(archive, key)).isGreaterThan(written));
             return between;
         }
     }
 
-    private static long completeMillis(Path archive) throws IOException {
+    private static long completeMillis(Path archive, Path key) throws IOException {
         var bucket = new FolderBucket(archive);
         var catalog = new Catalog(bucket);
         var head = catalog.heads(catalog.timelines().getLast()).getLast();
-        return new Pieces(bucket, PieceCipher.NONE).readHead(head).completeMillis();
+        return new Pieces(bucket, ArchiveKeys.read(key)).readHead(head).completeMillis();
     }
 
     private static void create(RawClient client, String name) throws Exception {

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
+import io.leme.machinery.pki.PkiDirectory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +25,30 @@ class UpStatusTest {
             assertEventually(() ->
                     assertThat(machine.leme().run("status --kubeconfig copy").out())
                             .containsPattern("leader +healthy .* [\\d.]+ms +https:"));
+        }
+    }
+
+    @Test
+    void severalMachinesWithoutABackupAreAProblemAfterADay(@TempDir Path folder) throws Exception {
+        try (var first = new TestMachine(folder.resolve("a"));
+                var second = new TestMachine(folder.resolve("b"))) {
+            var earlier = Clock.offset(Clock.systemUTC(), Duration.ofHours(-25));
+            var _ = PkiDirectory.open(first.data.resolve("pki"), earlier, new SecureRandom());
+            first.start("--bind-address=127.0.0.1 " + first.ports());
+            String invitation = first.invite();
+            assertThat(first.leme().run("status").out()).doesNotContain("has no backup");
+
+            second.join(invitation, "--name=b");
+
+            assertEventually(() ->
+                    assertThat(first.leme().run("status -o json").out())
+                            .contains("\"alert\": \"LemeBackupMissing\""));
+            assertThat(first.send("GET", "/metrics", "")).contains("{kind=\"no_backup\"} 1.0");
+            try (LemeClient store = first.store("gateway")) {
+                String taken = "{\"epochMillis\":" + System.currentTimeMillis() + "}";
+                store.kv().put(ByteSequence.utf8("leme/cluster/backup"), ByteSequence.utf8(taken));
+            }
+            assertThat(first.leme().run("status").out()).doesNotContain("has no backup");
         }
     }
 

@@ -30,6 +30,9 @@ record MemberAnswer(
     private static final Pattern ALARM =
             Pattern.compile("(?:memberID:(\\d+)\\s+)?alarm:(\\w+)\\s*");
 
+    /// Enough for the log, and far more than the margin at which a member refuses writes.
+    private static final double LOW_SPACE_BYTES = 1e9;
+
     long cluster() {
         return status.identity().clusterId();
     }
@@ -85,13 +88,17 @@ record MemberAnswer(
     private DiskFigures disk() {
         double limit = metrics.value("etcd_server_quota_backend_bytes");
         String free = "leme_store_disk_available_bytes";
+        // Without a quota, that metric is the size of the file system.
+        boolean low =
+                metrics.has(free) && metrics.value(free) < Math.min(limit / 10, LOW_SPACE_BYTES);
         if (metrics.has(free)) {
             limit = Math.min(limit, (double) status.size().totalBytes() + metrics.value(free));
         }
         String syncs = "etcd_disk_wal_fsync_duration_seconds";
         return new DiskFigures(
                 (long) limit,
-                metrics.value(syncs + "_sum") / Math.max(1, metrics.value(syncs + "_count")));
+                metrics.value(syncs + "_sum") / Math.max(1, metrics.value(syncs + "_count")),
+                low);
     }
 
     private ArchiveFigures archive() {

@@ -24,6 +24,9 @@ public record StoreHealth(
         List<RaisedAlarm> alarms,
         @Nullable SourceLag follow,
         List<String> errors) {
+    /// The leader writes a head every 5 seconds, and followers read it every 10.
+    private static final long MAX_HEAD_LAG_SECONDS = 30;
+
     public StoreHealth {
         members = List.copyOf(members);
         alarms = List.copyOf(alarms);
@@ -75,7 +78,8 @@ public record StoreHealth(
 
     /// @param limitBytes the size that the quota and the free space allow; 0 if unknown
     /// @param syncSeconds the mean time of a sync of the log since the member's start
-    public record DiskFigures(long limitBytes, double syncSeconds) {}
+    /// @param lowOnSpace whether its file system is nearly full, whatever fills it
+    public record DiskFigures(long limitBytes, double syncSeconds, boolean lowOnSpace) {}
 
     /// @param completeEpochSeconds the last moment that can be restored; 0 for none
     public record ArchiveFigures(
@@ -106,6 +110,22 @@ public record StoreHealth(
 
     public Stream<MemberFigures> figures() {
         return members.stream().flatMap(each -> Stream.ofNullable(each.status()));
+    }
+
+    public Stream<ArchiveFigures> archives() {
+        return figures().flatMap(each -> Stream.ofNullable(each.archive()));
+    }
+
+    /// Whether a follower does not see what another member has archived, so that it would write
+    /// elsewhere if it led.
+    public boolean missesArchive(MemberHealth member) {
+        MemberFigures status = member.status();
+        if (member.role() == RaftRole.LEADER || status == null || status.disk() == null) {
+            return false;
+        }
+        long seen = status.archive() == null ? 0 : status.archive().completeEpochSeconds();
+        return archives()
+                .anyMatch(each -> each.completeEpochSeconds() > seen + MAX_HEAD_LAG_SECONDS);
     }
 
     /// Whether any member reports that `from` can't reach `to`.

@@ -108,7 +108,10 @@ final class GatewaySurvey {
 
     private @Nullable Backups backups() {
         long millis = up.map(each -> each.at("/backup/epochMillis").asLong(-1)).orElse(-1L);
-        return millis < 0 ? null : new Backups(millis / 1000);
+        // Release 0.6 does not tell.
+        boolean hasKeys =
+                up.filter(each -> each.path("archiveHasKeys").asBoolean(true)).isPresent();
+        return millis < 0 ? null : new Backups(millis / 1000, hasKeys);
     }
 
     /// The selected one is left out if a listed one is as ready, because it is then another name or

@@ -13,6 +13,7 @@ enum StatusAlert {
     ALARM("LemeStoreAlarm"),
     ARCHIVE_LAG("LemeArchiveLag"),
     NOT_RESTORABLE("LemeArchiveNotRestorable"),
+    ARCHIVE_NOT_SHARED("LemeArchiveNotShared"),
     OLD_BACKUP("LemeBackupOld"),
     FOLLOWER_LAG("LemeFollowerLag"),
     GATEWAY_DOWN("LemeGatewayDown"),

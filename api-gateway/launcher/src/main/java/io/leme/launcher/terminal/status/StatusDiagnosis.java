@@ -70,7 +70,7 @@ final class StatusDiagnosis {
                 facts.stores(),
                 facts.gateways(),
                 backups == null && remedies.setup() != ClusterSetup.SEPARATE
-                        ? new Backups(-1)
+                        ? new Backups(-1, false)
                         : backups,
                 diagnosis.found);
     }
@@ -230,11 +230,19 @@ final class StatusDiagnosis {
                     subject + " is " + status.lagEntries() + " entries behind",
                     "Stop no other member until it has caught up. If the lag grows, "
                             + "check its disk and network.");
+        } else if (store.missesArchive(member)) {
+            add(
+                    StatusAlert.ARCHIVE_NOT_SHARED,
+                    subject + " does not see what the others archive, so a restore may miss writes",
+                    "Give all members the same --archive-url and key, and make it one place for"
+                            + " all: a bucket, or a shared file system. "
+                            + remedies.takeBackup());
         }
         DiskFigures disk = status.disk();
         if (disk != null
-                && disk.limitBytes() > 0
-                && status.sizeBytes() > FULL * disk.limitBytes()) {
+                && (disk.lowOnSpace()
+                        || (disk.limitBytes() > 0
+                                && status.sizeBytes() > FULL * disk.limitBytes()))) {
             add(StatusAlert.SPACE, subject + " is nearly out of space", remedies.makeRoom(false));
         }
         if (disk != null && disk.syncSeconds() > MAX_SYNC_SECONDS) {

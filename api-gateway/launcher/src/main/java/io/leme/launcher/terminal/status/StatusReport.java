@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
 import io.leme.gateway.history.store.StoreHealth;
+import io.leme.gateway.history.store.StoreHealth.ArchiveFigures;
 import io.leme.gateway.history.store.StoreHealth.Expiry;
 import java.time.Instant;
 import java.util.Comparator;
@@ -50,7 +51,8 @@ record StatusReport(
     record Trouble(String problem, String remedy, String alert) {}
 
     /// @param lastEpochSeconds of `leme backup`; 0 if it has never run, and -1 if that is unknown
-    record Backups(long lastEpochSeconds) {}
+    /// @param archiveHasKeys whether `leme restore` would find the cluster's keys in an archive
+    record Backups(long lastEpochSeconds, boolean archiveHasKeys) {}
 
     /// @param server the name of a member, or the URL of a gateway
     record FirstExpiry(String server, String file, long epochSeconds) {
@@ -59,12 +61,14 @@ record StatusReport(
         }
     }
 
-    /// The last moment that an archive can restore.
+    /// The last moment to which the whole cluster can be restored from its archive.
     private Optional<Instant> archived() {
         return stores.stream()
-                .flatMap(StoreHealth::figures)
-                .flatMap(each -> Stream.ofNullable(each.archive()))
-                .filter(each -> each.restorable() && each.completeEpochSeconds() > 0)
+                .filter(_ -> backups != null && backups.archiveHasKeys())
+                .filter(store -> store.members().stream().noneMatch(store::missesArchive))
+                .filter(store -> store.archives().allMatch(ArchiveFigures::restorable))
+                .flatMap(StoreHealth::archives)
+                .filter(each -> each.completeEpochSeconds() > 0)
                 .map(each -> Instant.ofEpochSecond(each.completeEpochSeconds()))
                 .max(Comparator.naturalOrder());
     }

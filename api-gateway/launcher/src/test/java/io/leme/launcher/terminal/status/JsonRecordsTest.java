@@ -31,7 +31,7 @@ final class JsonRecordsTest {
                         true,
                         3,
                         1L << 40,
-                        new DiskFigures(9, 0.002),
+                        new DiskFigures(9, 0.002, true),
                         new ArchiveFigures(7, 1.5, true),
                         new Expiry("ca.crt", 99),
                         "0.5.0",

@@ -49,7 +49,10 @@ class StatusDiagnosisTest {
                     MACHINES | leads ok sick  | m2 is sick: slow        | loss of
                     MACHINES | leads ok lags  | 20000 entries behind    | remove
                     SEPARATE | leads ok full  | m2 is nearly out of     | disarm
+                    MACHINES | leads crowded  | m1 is nearly out of     | disarm
                     SEPARATE | leads archives | archive is 60 s behind  | Nothing
+                    MACHINES | leads archived archive-empty | m2 does not see | m0 does not see
+                    SEPARATE | leads archived archive-stale | m2 does not see | m1 does not see
                     MACHINES | leads expires  | leme ca replace         | has expired
                     SEPARATE | leads expires  | ca.crt of m1 expires    | leme ca
                     MACHINES | leads ok ok    | all members reach each  | if all reach
@@ -78,7 +81,10 @@ class StatusDiagnosisTest {
         "  , leads,    none yet,    false",
         "47, leads,    47 hours ago, false",
         "49, leads,    2 days ago,  true",
-        "49, leads archived, 0 min ago, false"
+        "49, leads archived, 0 min ago, false",
+        "49, leads archived archive-empty, 2 days ago, true",
+        "49, leads archived archive-broken, 2 days ago, true",
+        "49, leads archived-keyless, 2 days ago, true"
     })
     void onlyBackupsThatHaveStoppedAreAProblem(
             Long hours, String members, String said, boolean isProblem) {
@@ -140,7 +146,7 @@ class StatusDiagnosisTest {
                 new StatusReport(
                         List.of(store),
                         List.of(),
-                        new StatusReport.Backups(backupSeconds),
+                        new StatusReport.Backups(backupSeconds, !conditions.contains("keyless")),
                         List.of());
         var bytes = new ByteArrayOutputStream();
         var out = new Output(bytes, false);
@@ -162,12 +168,16 @@ class StatusDiagnosisTest {
                         !condition.equals("cut"),
                         condition.equals("lags") ? 20_000 : 0,
                         condition.equals("full") ? 95 : 85,
-                        new DiskFigures(100, 0.001),
+                        new DiskFigures(100, 0.001, condition.equals("crowded")),
                         condition.startsWith("archive")
                                 ? new ArchiveFigures(
-                                        NOW.getEpochSecond(),
+                                        switch (condition) {
+                                            case "archive-empty" -> 0;
+                                            case "archive-stale" -> NOW.getEpochSecond() - 60;
+                                            default -> NOW.getEpochSecond();
+                                        },
                                         condition.equals("archives") ? 60 : 0,
-                                        true)
+                                        !condition.equals("archive-broken"))
                                 : null,
                         new Expiry("pki/ca.crt", expiry.getEpochSecond()),
                         isOld ? "0.5 or earlier" : "new",
