@@ -30,6 +30,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Arrays;
@@ -125,8 +126,10 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
                         StandardOpenOption.READ,
                         StandardOpenOption.WRITE,
                         LinkOption.NOFOLLOW_LINKS);
+        var ownerOnly =
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
         try (LemeClient member = UpStore.connect(url, data, TIMEOUT);
-                FileChannel channel = FileChannel.open(draft, options)) {
+                FileChannel channel = FileChannel.open(draft, options, ownerOnly)) {
             if (channel.tryLock() == null) {
                 throw new IOException("another backup is writing " + draft);
             }

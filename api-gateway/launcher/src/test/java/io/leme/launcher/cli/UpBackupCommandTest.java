@@ -46,6 +46,7 @@ final class UpBackupCommandTest {
     @Test
     void onlyAFileThatTheKeyOpensIsReplaced() throws Exception {
         assertThat(Files.getPosixFilePermissions(key))
+                .isEqualTo(Files.getPosixFilePermissions(file))
                 .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         Path link = Files.createSymbolicLink(folder.resolve("link"), file);
         byte[] first = Files.readAllBytes(file);

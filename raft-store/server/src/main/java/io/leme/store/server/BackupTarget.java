@@ -78,7 +78,7 @@ public record BackupTarget(Path file) {
 
     public IOException refusal(String reason) {
         return new IOException(
-                "%s is not replaced: %s. To go on without it, move it away or name another file"
+                "%s is not replaced: %s. To go on anyway, move the file away or name another"
                         .formatted(file, reason));
     }
 
