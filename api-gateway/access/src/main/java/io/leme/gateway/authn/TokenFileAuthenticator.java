@@ -92,6 +92,10 @@ public final class TokenFileAuthenticator implements Authenticator {
                 : new AuthenticationResult.Known(user, audiences);
     }
 
+    public boolean hasUser(String name) {
+        return userByDigest.values().stream().anyMatch(user -> user.name().equals(name));
+    }
+
     private static User user(List<String> fields) {
         String groups = fields.size() > GROUPS_FIELD ? fields.get(GROUPS_FIELD) : "";
         List<String> names =

@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.cli.CommandLine;
+import io.leme.common.file.ReloadedFile;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.process.StandardInput;
 import io.leme.common.process.SystemdNotifier;
@@ -20,6 +21,7 @@ import io.leme.launcher.machine.MachineContext;
 import io.leme.launcher.machine.PortCheck;
 import io.leme.launcher.machine.StartFlags;
 import io.leme.machinery.pki.IdentityFiles;
+import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.simulation.config.SimulationSettings;
 import io.leme.store.MemoryDirectory;
 import java.io.IOException;
@@ -105,6 +107,8 @@ public record UpCommand(
             }
             // Before the store, which finds no quorum with certificates of the wrong year.
             closer.add(KeyRenewal.start(generated::renew));
+            closer.add(
+                    PeriodicTask.start("copies", ReloadedFile.INTERVAL, generated::refreshCopies));
             var guard = new SplitGuard(settings);
             UpStore store = UpStore.start(settings, peers, progress, closer);
             watch(store, guard, systemd, closer);

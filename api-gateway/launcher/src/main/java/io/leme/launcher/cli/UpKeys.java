@@ -193,6 +193,17 @@ final class UpKeys implements MachineContext.Keys {
         }
     }
 
+    /// Copies the files of `--client-ca-file` and `--token-auth-file` again, because the gateway
+    /// follows the copies. A pipe can't be read again.
+    synchronized void refreshCopies() throws IOException {
+        if (settings.gateway().clientAuthority().filter(Files::isRegularFile).isPresent()) {
+            var _ = clientAuthorities(false);
+        }
+        if (settings.gateway().tokens().filter(Files::isRegularFile).isPresent()) {
+            var _ = tokens();
+        }
+    }
+
     synchronized void renew() throws IOException {
         var _ = clientAuthorities(false);
         folder.renew();

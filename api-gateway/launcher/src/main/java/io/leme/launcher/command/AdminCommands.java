@@ -65,7 +65,10 @@ public final class AdminCommands {
                         --control-plane-endpoint, or else of the gateway).
                     * --list  List the issued certificates that have not expired.
                     * --revoke SERIAL_OR_USER  Revoke one certificate, or all that a user has so
-                        far, listed or not.
+                        far, of any CA.
+                    * --unlisted  With --revoke, accept a name that the cluster does not know.
+                    --certificates-only  With --revoke, succeed although the user may also have a
+                        token or an identity provider.
                     * -o --output table|json = table  Output format of --list.
                     """
                             + SharedFlags.KUBECONFIG);

@@ -72,7 +72,7 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private record UserCredentials(String kubeconfig) {}
 
-    private record RevocationRequest(String target) {}
+    private record RevocationRequest(String target, boolean unlisted) {}
 
     /// @param resources as for [PlaintextRemoval]
     public ClusterRoutes(
@@ -184,11 +184,17 @@ public final class ClusterRoutes implements AutoCloseable {
     }
 
     private Record revoke(Exchange exchange) throws IOException {
-        String target = body(exchange, RevocationRequest.class).target();
+        RevocationRequest request = body(exchange, RevocationRequest.class);
+        String target = request.target();
         if (!target.matches("\\P{Cntrl}{1,512}")) {
             throw invalid("a serial or user has 1 to 512 characters, and no control characters");
         }
-        return userCertificates().revoke(target, exchange.revocation());
+        return userCertificates()
+                .revoke(
+                        target,
+                        request.unlisted(),
+                        context.settings().gateway().tokens(),
+                        exchange.revocation());
     }
 
     private UserCertificates userCertificates() throws IOException {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The revoked certificates of the signer CA, which the store keeps in one key. Nothing in it
-/// expires, because a wrong clock would then bring a certificate back.
+/// The revoked client certificates, which the store keeps in one key. Nothing in it expires,
+/// because a wrong clock would then bring a certificate back.
 ///
 /// @param users by name
 /// @param confirmedBy the machines that enforce this very list
@@ -22,13 +22,14 @@ record RevocationList(
 
     /// All certificates of a user are revoked, except those that are known to be newer.
     ///
-    /// @param epochMillis of the revocation. It decides only about signing requests, of which there
-    ///   is no record.
+    /// @param epochMillis of the revocation. It decides only about signing requests and other CAs,
+    ///   of which there is no record.
     /// @param reissued the serials that `leme kubeconfig` has recorded since, so that their order
     ///   depends on no clock
     record RevokedUser(long epochMillis, Set<String> reissued) {}
 
-    /// @param signedMillis when its signing request was signed, or [#NOT_REQUESTED]
+    /// @param signedMillis when its signing request was signed, when the certificate of another CA
+    ///   became valid, or [#NOT_REQUESTED]
     boolean revokes(String serial, String user, long signedMillis) {
         RevokedUser revoked = users.get(user);
         return serials.contains(serial)
@@ -43,9 +44,29 @@ record RevocationList(
         return new RevocationList(next, users, List.of());
     }
 
+    /// Each revocation of a user is later than the one before, so that [#including] can order them.
     RevocationList withUser(String user, long epochMillis) {
-        long earlier = users.containsKey(user) ? users.get(user).epochMillis() : epochMillis;
-        return with(user, new RevokedUser(Math.max(earlier, epochMillis), Set.of()));
+        long least = users.containsKey(user) ? users.get(user).epochMillis() + 1 : epochMillis;
+        return with(user, new RevokedUser(Math.max(least, epochMillis), Set.of()));
+    }
+
+    /// Adds what a copy from another time has revoked.
+    RevocationList including(RevocationList other) {
+        Set<String> allSerials = new TreeSet<>(serials);
+        allSerials.addAll(other.serials);
+        Map<String, RevokedUser> allUsers = new TreeMap<>(users);
+        other.users.forEach((user, entry) -> allUsers.merge(user, entry, RevocationList::later));
+        return allSerials.equals(serials) && allUsers.equals(users)
+                ? this
+                : new RevocationList(allSerials, allUsers, List.of());
+    }
+
+    private static RevokedUser later(RevokedUser own, RevokedUser other) {
+        boolean otherIsLater =
+                own.epochMillis() == other.epochMillis()
+                        ? other.reissued().containsAll(own.reissued())
+                        : other.epochMillis() > own.epochMillis();
+        return otherIsLater ? other : own;
     }
 
     /// Exempts a new certificate, if its user is revoked.

@@ -1,7 +1,9 @@
 package io.leme.launcher.machine;
 
 import io.leme.client.kv.Operation;
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.authn.RevocationCheck;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.ClusterStore.Versioned;
 import io.leme.machinery.pki.CertificateSubject;
 import io.leme.machinery.pki.IssuerCheck;
@@ -10,6 +12,7 @@ import io.leme.machinery.pki.PkiException;
 import io.leme.machinery.pki.RequestSigner;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,20 +21,24 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// This gateway's copy of the [RevocationList]. Like roles, it is trusted for `--max-rule-age`
-/// after the store has confirmed it. Certificates of other CAs than the signer do not depend on it.
+/// after the store has confirmed it. Only the CA of the generated certificates does not depend on
+/// the store, because administrators have to get in without a quorum.
+///
+/// The list is also kept beside the CAs, and a store that has gone back gets it from there.
 ///
 /// Threads: any.
 final class Revocations implements RevocationCheck.Source, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Revocations.class);
-    private static final String KEY = "leme/cluster/revocations";
+    static final String KEY = "leme/cluster/revocations";
+    private static final int MAX_SEEN_USERS = 50_000;
     private static final Duration MAX_ROUND = Duration.ofSeconds(1);
 
     /// Short, so that a read that is lost with a leader can be repeated in time.
@@ -45,29 +52,30 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
     /// Keeps replaced CAs, which the gateway trusts a little longer than their file does.
     private final Set<X509Certificate> signers = ConcurrentHashMap.newKeySet();
 
-    private volatile @Nullable Copy copy;
+    private final Set<X509Certificate> ownAuthorities = ConcurrentHashMap.newKeySet();
+    private final Set<String> seenUsers = ConcurrentHashMap.newKeySet();
+    private volatile Copy copy;
 
-    /// @param readNanos when the read began
-    private record Copy(RevocationList list, long readNanos) {}
+    /// @param readNanos when the read began; empty if the store has not answered yet
+    private record Copy(RevocationList list, OptionalLong readNanos) {}
 
-    private record Check(Revocations source, String serial, String user, long signedMillis)
+    /// @param needsStore whether a list that may be stale gives no access
+    private record Check(
+            Revocations source, String serial, String user, long signedMillis, boolean needsStore)
             implements RevocationCheck {
         @Override
         public Status status() {
             Copy current = source.copy;
-            if (current == null) {
-                return Status.UNKNOWN;
-            }
             if (current.list().revokes(serial, user, signedMillis)) {
                 return Status.REVOKED;
             }
-            long age = source.nanoTime.getAsLong() - current.readNanos();
-            return age < source.maxAgeNanos ? Status.GOOD : Status.UNKNOWN;
+            return !needsStore || source.isFresh(current) ? Status.GOOD : Status.UNKNOWN;
         }
     }
 
-    Revocations(MachineContext context, LongSupplier nanoTime) {
+    Revocations(MachineContext context, LongSupplier nanoTime) throws IOException {
         this.context = context;
+        this.copy = new Copy(savedIn(context.data()), OptionalLong.empty());
         this.nanoTime = nanoTime;
         Duration maxAge = context.settings().api().maxRuleAge();
         // The last tenth is the time in which open connections are closed.
@@ -86,8 +94,43 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
     }
 
     static boolean wouldEnd(RevocationList list, RevocationCheck credentials) {
-        return credentials instanceof Check(_, String serial, String user, long signedMillis)
+        return credentials instanceof Check(_, String serial, String user, long signedMillis, _)
                 && list.revokes(serial, user, signedMillis);
+    }
+
+    /// The confirmation of a machine that also refuses the certificates of other CAs. Release 0.6
+    /// confirms only with its name.
+    static String forAllAuthorities(String machine) {
+        return machine + "/all-authorities";
+    }
+
+    private static Path file(UpDataDirectory data) {
+        return data.keys().resolve("revocations.json");
+    }
+
+    private static RevocationList savedIn(UpDataDirectory data) throws IOException {
+        return Files.exists(file(data))
+                ? RecordJson.read(Files.readString(file(data)), RevocationList.class, file(data))
+                : RevocationList.EMPTY;
+    }
+
+    static void save(RevocationList list, UpDataDirectory data) throws IOException {
+        DurableFiles.writeSecret(file(data), RecordJson.write(list));
+        DurableFiles.sync(data.keys());
+    }
+
+    /// Whether a certificate of this user has been shown to this gateway since its start.
+    boolean hasSeen(String user) {
+        return seenUsers.contains(user);
+    }
+
+    boolean trustsOtherAuthorities() {
+        return context.settings().gateway().clientAuthority().isPresent();
+    }
+
+    private boolean isFresh(Copy current) {
+        return current.readNanos().isPresent()
+                && nanoTime.getAsLong() - current.readNanos().getAsLong() < maxAgeNanos;
     }
 
     /// The signer CAs that are trusted now; none before the first certificate.
@@ -101,40 +144,54 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
 
     @Override
     public RevocationCheck of(X509Certificate certificate) throws CertificateException {
-        if (!isOfSigner(certificate)) {
-            return RevocationCheck.NONE;
+        String user = CertificateSubject.of(certificate).commonName();
+        if (seenUsers.size() < MAX_SEEN_USERS) {
+            seenUsers.add(user);
         }
+        rememberAuthorities();
+        if (isIssuedBy(signers, certificate)) {
+            long signedMillis =
+                    RequestSigner.signingTime(certificate)
+                            .map(Instant::toEpochMilli)
+                            .orElse(RevocationList.NOT_REQUESTED);
+            return new Check(this, serial(certificate.getSerialNumber()), user, signedMillis, true);
+        }
+        // A standby is there for the time in which nothing can confirm its copy.
+        boolean needsStore =
+                trustsOtherAuthorities()
+                        && !context.settings().follows()
+                        && !isIssuedBy(ownAuthorities, certificate);
+        // The serials in the list are the signer's, and mean nothing for other CAs.
         return new Check(
-                this,
-                serial(certificate.getSerialNumber()),
-                CertificateSubject.of(certificate).commonName(),
-                RequestSigner.signingTime(certificate)
-                        .map(Instant::toEpochMilli)
-                        .orElse(RevocationList.NOT_REQUESTED));
+                this, "", user, certificate.getNotBefore().toInstant().toEpochMilli(), needsStore);
     }
 
-    private boolean isOfSigner(X509Certificate certificate) {
-        rememberSigners();
-        return signers.stream().anyMatch(each -> IssuerCheck.isIssuedBy(certificate, each));
+    private static boolean isIssuedBy(Set<X509Certificate> issuers, X509Certificate certificate) {
+        return issuers.stream().anyMatch(each -> IssuerCheck.isIssuedBy(certificate, each));
     }
 
-    private void rememberSigners() {
+    private void rememberAuthorities() {
         try {
             var _ = signers();
+            if (trustsOtherAuthorities()) {
+                ownAuthorities.addAll(PemFiles.certificates(context.data().authority()));
+            }
         } catch (PkiException e) {
-            LOG.debug("The known signer CAs stay in use", e);
+            LOG.debug("The known CAs stay in use", e);
         }
     }
 
     /// Reads the list from the store, and enforces it from now on.
     RevocationList refresh() throws IOException {
-        return read().value();
+        var _ = read();
+        return copy.list();
     }
 
     /// Changes the list, in one transaction with other operations.
     RevocationList update(ClusterStore.Change<RevocationList> change, Operation... others)
             throws IOException {
-        return context.store().update(KEY, this::read, change, others);
+        return context.store()
+                .update(KEY, this::read, old -> change.apply(old.including(copy.list())), others);
     }
 
     /// Synchronized, so that no older answer replaces a newer one.
@@ -148,19 +205,30 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
                                 RevocationList.EMPTY,
                                 /* serializable= */ false,
                                 READ_SECONDS);
-        copy = new Copy(read.value(), start);
+        RevocationList before = copy.list();
+        copy = new Copy(read.value().including(before), OptionalLong.of(start));
+        if (!before.including(copy.list()).equals(before)) {
+            try {
+                save(copy.list(), context.data());
+            } catch (UncheckedIOException e) {
+                LOG.warn("A restore would not keep the last revocation: {}", e.getMessage());
+            }
+        }
         return read;
     }
 
     private void round() throws IOException {
-        rememberSigners();
-        if (signers.isEmpty()) {
+        rememberAuthorities();
+        if (signers.isEmpty() && !trustsOtherAuthorities()) {
             return;
         }
         String name = context.machine().name();
+        String all = forAllAuthorities(name);
         Versioned<RevocationList> read = read();
-        if (read.revision() != 0 && !read.value().confirmedBy().contains(name) && hasPeers()) {
-            var _ = update(list -> list.withConfirmation(name));
+        if (read.revision() != 0 && !read.value().confirmedBy().contains(all) && hasPeers()) {
+            var _ = update(list -> list.withConfirmation(name).withConfirmation(all));
+        } else if (!copy.list().equals(read.value()) && context.isWritable()) {
+            var _ = update(list -> list);
         }
     }
 

@@ -3,7 +3,11 @@ package io.leme.launcher.machine;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Operation;
+import io.leme.common.digest.Digests;
 import io.leme.gateway.authn.RevocationCheck;
+import io.leme.gateway.authn.TokenFileAuthenticator;
+import io.leme.gateway.authn.TokenScope;
+import io.leme.gateway.config.IdentityProviders;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.pki.CertificateProfile;
@@ -22,7 +26,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +41,7 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
     private static final Logger LOG = LoggerFactory.getLogger(UserCertificates.class);
     private static final String PREFIX = "leme/cluster/certificates/";
     private static final String REPLACE = "'leme ca replace' and 'leme ca finish' end it";
+    private static final String TOKENS = "--token-auth-file";
     private static final int MAX_DROPPED = 100;
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -44,7 +51,8 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
     private static final Duration LONGER_WAIT = Duration.ofMillis(7500);
 
     /// The time in which a gateway that has confirmed a revocation closes the connections.
-    private static final Duration CLOSING = Duration.ofMillis(600);
+    /// Certificates count in seconds, so one that is issued afterwards is also visibly newer.
+    private static final Duration CLOSING = Duration.ofSeconds(1);
 
     /// @param issuer the name of its CA
     /// @param issued in RFC 3339, like `expires`
@@ -64,8 +72,13 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
     /// @param serials of the listed certificates that it covers
     /// @param running machines that have not confirmed it, although their gateway answers
     /// @param unreachable the other machines that have not confirmed it
+    /// @param otherAccess what else may let this user in
     record Revoked(
-            String user, List<String> serials, List<String> running, List<String> unreachable) {}
+            String user,
+            List<String> serials,
+            List<String> running,
+            List<String> unreachable,
+            List<String> otherAccess) {}
 
     /// Has to succeed before the certificate is handed out.
     void record(X509Certificate certificate, CertificateProfile profile) throws IOException {
@@ -92,7 +105,7 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
                         writes.toArray(Operation[]::new));
         if (list.users().containsKey(issued.user())) {
             // A gateway refuses the certificate until it has read its exemption.
-            var _ = awaitConfirmation(others, USUAL_WAIT);
+            var _ = awaitConfirmation(others, name -> name, USUAL_WAIT);
         }
     }
 
@@ -113,8 +126,12 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
     }
 
     /// @param target a serial in hex, or the name of a user
+    /// @param unlisted whether the user may be one that the cluster does not know
+    /// @param tokenFile the one in force
     /// @param caller who would lose the answer with the connection, and maybe the last access
-    Revoked revoke(String target, RevocationCheck caller) throws IOException {
+    Revoked revoke(
+            String target, boolean unlisted, Optional<Path> tokenFile, RevocationCheck caller)
+            throws IOException {
         List<Issued> listed = unexpired();
         String digits = target.replace(":", "");
         boolean isSerial =
@@ -133,8 +150,16 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
                             + " user; if Leme has generated it for itself, "
                             + REPLACE);
         }
-        if (revocations.signers().isEmpty()) {
-            throw Admissions.conflict("this cluster has issued no certificate for a user");
+        boolean known =
+                !serials.isEmpty()
+                        || revocations.hasSeen(wanted)
+                        || revocations.refresh().users().containsKey(wanted);
+        if (!known && !unlisted) {
+            throw Admissions.conflict(
+                    ("no certificate of '%s' is listed, or has been used at this gateway. Check"
+                                    + " the spelling; for a user of --client-ca-file or of a signing"
+                                    + " request, add --unlisted")
+                            .formatted(wanted));
         }
         long now = context.clock().millis();
         ClusterStore.Change<RevocationList> change =
@@ -145,19 +170,62 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
         }
         var _ = revocations.update(change);
         LOG.info("Revoked the {} {}", isSerial ? "certificate" : "certificates of", wanted);
+        UnaryOperator<String> confirmation =
+                !isSerial && (serials.isEmpty() || revocations.trustsOtherAuthorities())
+                        ? Revocations::forAllAuthorities
+                        : name -> name;
         Map<Boolean, List<Machine>> answers =
-                awaitConfirmation(others, USUAL_WAIT).stream()
+                awaitConfirmation(others, confirmation, USUAL_WAIT).stream()
                         .collect(
                                 Collectors.partitioningBy(
                                         each -> PeerPorts.speaksTls(each.report().gateway())));
         List<Machine> running =
-                awaitConfirmation(answers.getOrDefault(true, List.of()), LONGER_WAIT);
+                awaitConfirmation(answers.getOrDefault(true, List.of()), confirmation, LONGER_WAIT);
         LockSupport.parkNanos(CLOSING.toNanos());
         return new Revoked(
                 isSerial ? "" : wanted,
                 serials,
                 names(running),
-                names(answers.getOrDefault(false, List.of())));
+                names(answers.getOrDefault(false, List.of())),
+                isSerial ? List.of() : otherAccess(wanted, tokenFile));
+    }
+
+    /// What may let this name in without a certificate. Identity providers can't be asked.
+    private List<String> otherAccess(String user, Optional<Path> tokenFile) throws IOException {
+        List<String> ways = new ArrayList<>();
+        if (tokenFile.filter(file -> mayHaveToken(file, user)).isPresent()) {
+            ways.add(TOKENS);
+        }
+        // The report of a machine has only the digest of its file.
+        List<Machine> all = ClusterRecord.in(context.store()).value().machines();
+        Optional<Path> regular = tokenFile.filter(Files::isRegularFile);
+        String own = regular.isEmpty() ? "" : Digests.sha256Hex(Files.readAllBytes(regular.get()));
+        all.stream()
+                .filter(each -> names(others).contains(each.name()))
+                .filter(each -> !own.equals(each.report().settings().getOrDefault(TOKENS, own)))
+                .forEach(each -> ways.add("the different " + TOKENS + " of " + each.name()));
+        IdentityProviders providers = context.settings().api().providers();
+        providers
+                .openId()
+                .filter(each -> user.startsWith(each.userName().prefix()))
+                .ifPresent(_ -> ways.add("--oidc-issuer-url"));
+        providers.file().ifPresent(_ -> ways.add("--authentication-config"));
+        providers.webhook().ifPresent(_ -> ways.add("the token webhook"));
+        context.settings().gateway().frontProxy().ifPresent(_ -> ways.add("the front proxy"));
+        if (user.matches("system:(serviceaccount|bootstrap):.*")) {
+            ways.add("a token of this name");
+        }
+        return ways;
+    }
+
+    /// A pipe can't be read again, and an invalid file may have left tokens in force.
+    private static boolean mayHaveToken(Path file, String user) {
+        try {
+            return !Files.isRegularFile(file)
+                    || TokenFileAuthenticator.read(file, TokenScope.STANDARD).hasUser(user);
+        } catch (IllegalArgumentException _) {
+            return true;
+        }
     }
 
     private static List<String> names(List<Machine> machines) {
@@ -195,14 +263,18 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
 
     /// Reads the list at least once, so that this gateway enforces it.
     ///
+    /// @param confirmation what the machine of a name has to write
     /// @return the machines that have not confirmed it in time
-    private List<Machine> awaitConfirmation(List<Machine> awaited, Duration patience)
+    private List<Machine> awaitConfirmation(
+            List<Machine> awaited, UnaryOperator<String> confirmation, Duration patience)
             throws IOException {
         var limit = new WaitLimit(patience);
         while (true) {
             List<String> confirmed = revocations.refresh().confirmedBy();
             List<Machine> missing =
-                    awaited.stream().filter(each -> !confirmed.contains(each.name())).toList();
+                    awaited.stream()
+                            .filter(each -> !confirmed.contains(confirmation.apply(each.name())))
+                            .toList();
             if (missing.isEmpty() || limit.isOver() || Thread.currentThread().isInterrupted()) {
                 return missing;
             }

@@ -24,6 +24,7 @@ final class KubeconfigCommand extends ApiCommand {
         line.exclude("--list", "--revoke", "--group", "--ttl", "--server");
         line.exclude("--revoke", "--group", "--ttl", "--server");
         line.need("--list", "--output");
+        line.need("--revoke", "--unlisted", "--certificates-only");
         if (line.operands().isEmpty() != (line.isOn("--list") || line.isGiven("--revoke"))) {
             line.problem("give one of USER, --list and --revoke");
         }
@@ -38,10 +39,8 @@ final class KubeconfigCommand extends ApiCommand {
         if (line.isOn("--list")) {
             list(terminal, AdminCommand.call(api, "certificates", api::get));
         } else if (line.isGiven("--revoke")) {
-            report(
-                    terminal,
-                    AdminCommand.post(
-                            api, "revocations", body.put("target", line.text("--revoke"))));
+            body.put("target", line.text("--revoke")).put("unlisted", line.isOn("--unlisted"));
+            report(terminal, AdminCommand.post(api, "revocations", body));
         } else {
             body.put("ttlSeconds", line.period("--ttl").toSeconds())
                     .put("name", line.operands().getFirst())
@@ -72,20 +71,13 @@ final class KubeconfigCommand extends ApiCommand {
         table.print(terminal.out());
     }
 
-    private static void report(Terminal terminal, ObjectNode revoked) {
+    private void report(Terminal terminal, ObjectNode revoked) {
         revoked.path("serials")
                 .forEach(each ->
                         terminal.out().line(Printable.of("Revoked " + each.asText() + ".")));
         String user = text(revoked.path("user"));
         if (!user.isEmpty()) {
             terminal.out().line(Printable.of("Revoked any unlisted certificate of " + user + "."));
-            if (revoked.path("serials").isEmpty()) {
-                terminal.note(
-                        "warning: no listed certificate has the user '"
-                                + user
-                                + "'. Check the spelling: only"
-                                + " those of release 0.5 and of signing requests are unlisted.");
-            }
         }
         String unreachable = text(revoked.path("unreachable"));
         if (!unreachable.isEmpty()) {
@@ -93,7 +85,7 @@ final class KubeconfigCommand extends ApiCommand {
                     "warning: not confirmed by "
                             + unreachable
                             + ", where no gateway answers. It holds there before the next"
-                            + " request, unless that machine has release 0.5.");
+                            + " request, unless that machine has an earlier release.");
         }
         String running = text(revoked.path("running"));
         if (!running.isEmpty()) {
@@ -101,8 +93,15 @@ final class KubeconfigCommand extends ApiCommand {
                     "the revocation is stored, but not confirmed by "
                             + running
                             + ", where a gateway runs",
-                    "Release 0.5 can't enforce it. Upgrade or stop that machine, or"
+                    "An earlier release may not enforce it. Upgrade or stop that machine, or"
                             + " see 'leme status'; then repeat this command.");
+        }
+        List<String> otherAccess = TextList.of(revoked.path("otherAccess"));
+        if (!otherAccess.isEmpty() && !line.isOn("--certificates-only")) {
+            throw new TerminalFailure(
+                    "only certificates are revoked, and %s may still get in by %s"
+                            .formatted(user, String.join(" or ", otherAccess)),
+                    "End that access there. With --certificates-only, it is no failure.");
         }
     }
 

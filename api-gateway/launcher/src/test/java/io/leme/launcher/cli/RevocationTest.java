@@ -11,13 +11,16 @@ import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
 import io.leme.common.lifecycle.Closer;
 import io.leme.common.tls.Identity;
+import io.leme.launcher.process.KeyFolders;
 import io.leme.launcher.process.RawClient;
 import io.leme.launcher.process.SharedKeys;
 import io.leme.launcher.terminal.TestTerminal;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.PkiDirectory;
+import io.leme.testbed.cluster.ServerPorts;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -27,10 +30,16 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Date;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import javax.security.auth.x500.X500Principal;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -159,6 +168,70 @@ class RevocationTest {
         assertThat(a.leme().output("kubeconfig --list")).contains(serial);
     }
 
+    /// A certificate that is valid from now on, as the CA of a company issues it.
+    private static String foreign(TestMachine machine, PkiDirectory authority, String user)
+            throws Exception {
+        Identity root = authority.authorityFiles().read();
+        Identity keys = authority.issue(CertificateProfile.person(user), Duration.ofDays(1));
+        var builder =
+                new JcaX509v3CertificateBuilder(
+                        root.certificate(),
+                        BigInteger.ONE,
+                        Date.from(Instant.now()),
+                        keys.certificate().getNotAfter(),
+                        new X500Principal("CN=" + user + ", O=system:masters"),
+                        keys.certificate().getPublicKey());
+        var signer = new JcaContentSignerBuilder("SHA256withECDSA").build(root.key());
+        var certificate = new JcaX509CertificateConverter().getCertificate(builder.build(signer));
+        return new Kubeconfig(
+                        "https://localhost:" + machine.gatewayPort,
+                        Optional.empty(),
+                        machine.data.resolve("pki/ca.crt"))
+                .ofUser(user, new Identity(certificate, keys.key()));
+    }
+
+    @Test
+    void theUsersOfAnotherCaAreRevokedUntilTheyHaveANewerCertificate() throws Exception {
+        PkiDirectory company = KeyFolders.open(folder.resolve("company"));
+        TestMachine a = machine("a").found("--client-ca-file=" + company.authorityCertificate());
+        String bob = foreign(a, company, "bob");
+        String unseen = foreign(a, company, "carol");
+        String byHand = foreign(a, KeyFolders.open(a.data.resolve("pki")), "dave");
+        var open = watch(RawClient.of(bob), HttpClient.Version.HTTP_2);
+        assertThat(code(a, byHand)).isEqualTo(200);
+
+        assertThat(as(bob).failure("kubeconfig --revoke bob")).contains("another kubeconfig");
+        assertThat(a.leme().failure("kubeconfig --revoke carol")).contains("--unlisted");
+        for (String user : List.of("carol --unlisted", "dave", "bob")) {
+            a.leme().output("kubeconfig --revoke " + user);
+        }
+
+        assertThat(code(a, foreign(a, company, "bob"))).isEqualTo(200);
+        assertThat(List.of(code(a, bob), code(a, unseen), code(a, byHand))).containsOnly(401);
+        assertEventually(PROMISED, () -> assertThat(open).isDone());
+    }
+
+    @Test
+    void aRevocationFailsWhileItsUserMayHaveOtherAccess() throws Exception {
+        Path tokens = Files.writeString(folder.resolve("tokens.csv"), "secret,bob,1\n");
+        TestMachine a =
+                machine("a")
+                        .found(
+                                "--token-auth-file=" + tokens,
+                                "--oidc-issuer-url=https://localhost:" + ServerPorts.next(),
+                                "--oidc-client-id=leme",
+                                "--oidc-username-prefix=id:");
+        String bob = a.leme().output("kubeconfig bob" + MASTER);
+
+        assertThat(a.leme().failure("kubeconfig --revoke bob"))
+                .contains("bob may still get in by --token-auth-file");
+        assertThat(code(a, bob)).isEqualTo(401);
+        assertThat(a.leme().failure("kubeconfig --revoke id:ann --unlisted")).contains("--oidc");
+        a.leme().output("kubeconfig --revoke id:ann --certificates-only");
+        Files.writeString(tokens, "");
+        a.leme().output("kubeconfig --revoke bob");
+    }
+
     @Test
     void mistakesAreRefusedAndExpiredRecordsAreDropped() throws Exception {
         TestMachine a = machine("a").found();
@@ -177,7 +250,7 @@ class RevocationTest {
                     .contains("has generated pki/", "leme ca replace");
         }
         assertThat(admin.failure("kubeconfig --revoke " + "ab".repeat(16))).contains("no listed");
-        assertThat(admin.run("kubeconfig --revoke nobdy").err()).contains("Check the spelling");
+        assertThat(admin.failure("kubeconfig --revoke nobdy")).contains("Check the spelling");
         assertThat(admin.failure("kubeconfig --revoke=")).contains("1 to 512");
         assertThat(admin.failure("kubeconfig")).contains("give one of");
         assertThat(admin.failure("kubeconfig nobody --revoke nobody")).contains("give one of");

@@ -34,6 +34,22 @@ class RevocationListTest {
     }
 
     @Test
+    void copiesOfTwoTimesGiveTheLaterStateInEitherOrder() {
+        RevocationList early =
+                RevocationList.EMPTY
+                        .withUser("alice", 5)
+                        .withIssued("01", "alice", List.of())
+                        .withUser("bob", 5);
+        RevocationList late =
+                early.withSerial("09").withUser("alice", 0).withIssued("02", "bob", List.of());
+
+        assertThat(early.including(late)).isEqualTo(late);
+        assertThat(late.including(early)).isSameAs(late);
+        assertThat(early.including(late).revokes("01", "alice", NOT_REQUESTED)).isTrue();
+        assertThat(early.withConfirmation("a").including(late).confirmedBy()).isEmpty();
+    }
+
+    @Test
     void eachChangeNeedsNewConfirmations() {
         RevocationList list = RevocationList.EMPTY.withUser("alice", 1).withConfirmation("a");
 
