@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -43,11 +44,12 @@ public final class TokenFileAuthenticator implements Authenticator {
     /// @throws IllegalArgumentException naming the file and its first invalid line, of which it
     ///   shows nothing
     public static TokenFileAuthenticator read(Path file, TokenScope scope) {
+        return parse(file.toString(), text(file), scope);
+    }
+
+    static String text(Path file) {
         try {
-            return parse(
-                    file.toString(),
-                    new String(Files.readAllBytes(file), StandardCharsets.UTF_8),
-                    scope);
+            return new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         } catch (IOException e) {
             throw new IllegalArgumentException(file + " can't be read: " + e.getMessage(), e);
         }
@@ -82,14 +84,25 @@ public final class TokenFileAuthenticator implements Authenticator {
 
     @Override
     public AuthenticationResult authenticate(Credentials credentials) {
+        return authenticate(credentials, (_, _) -> RevocationCheck.NONE);
+    }
+
+    /// @param check is made from the digest of a valid token, and its user
+    AuthenticationResult authenticate(
+            Credentials credentials, BiFunction<String, User, RevocationCheck> check) {
         List<String> audiences = scope.matching(scope.audiences(), credentials.audiences());
         if (credentials.bearerToken().isEmpty() || audiences.isEmpty()) {
             return new AuthenticationResult.Absent();
         }
-        User user = userByDigest.get(Digests.sha256Hex(credentials.bearerToken().get()));
+        String digest = Digests.sha256Hex(credentials.bearerToken().get());
+        User user = userByDigest.get(digest);
         return user == null
                 ? AuthenticationResult.INVALID_TOKEN
-                : new AuthenticationResult.Known(user, audiences);
+                : new AuthenticationResult.Known(user, audiences, check.apply(digest, user));
+    }
+
+    boolean grants(String digest, User user) {
+        return user.equals(userByDigest.get(digest));
     }
 
     public boolean hasUser(String name) {

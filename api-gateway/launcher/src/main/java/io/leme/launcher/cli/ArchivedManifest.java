@@ -65,6 +65,7 @@ final class ArchivedManifest {
         var backup = new BackupFile(ArchiveKeys.read(root.resolve(keyFile)));
         var task = new ArchivedManifest(settings.data(), backup, client);
         task.sources.add(settings.data().keys().toFile());
+        task.sources.add(settings.data().cluster().toFile());
         flags.files().values().forEach(file -> task.sources.add(root.resolve(file).toFile()));
         closer.add(ClusterStore.poll("archived-manifest", ROUND, task::round));
     }

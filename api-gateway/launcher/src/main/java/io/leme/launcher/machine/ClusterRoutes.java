@@ -15,6 +15,7 @@ import io.leme.gateway.telemetry.ClusterMetrics;
 import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.machine.JoinProtocol.Application;
 import io.leme.launcher.machine.JoinProtocol.Greeting;
+import io.leme.launcher.machine.MachinesReport.Finding;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -33,6 +34,7 @@ import java.util.concurrent.Semaphore;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The paths below `/leme/cluster/`. A machine that has never been asked to invite, to replace its
@@ -42,6 +44,8 @@ import java.util.stream.Stream;
 public final class ClusterRoutes implements AutoCloseable {
     private static final String ROOT = "/leme/cluster/";
     private static final Action EVERYTHING = new Action.OnResource("*", "*", "*", "", "", "");
+    private static final String ACCESS_FLAGS =
+            "--(token-auth|client-ca|service-account|auth|oidc|requestheader|admission|audit).*";
     private static final Duration MAX_LIFETIME = Duration.ofDays(3650);
 
     /// Bounds the reads of the store that callers without credentials can cause.
@@ -49,6 +53,7 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private final MachineContext context;
     private final Closer closer = new Closer();
+    private final SharedSettings shared;
     private final Revocations revocations;
     private final PlaintextRemoval plaintext;
     private volatile Optional<LocalMachine> local = Optional.empty();
@@ -81,6 +86,7 @@ public final class ClusterRoutes implements AutoCloseable {
             LongSupplier nanoTime)
             throws IOException {
         this.context = context;
+        this.shared = new SharedSettings(context);
         if (context.isWritable() && context.files().key().isPresent()) {
             var _ = local();
         }
@@ -115,11 +121,40 @@ public final class ClusterRoutes implements AutoCloseable {
                 new ClusterMetrics(
                         () -> report(LastBackup.read(context.store())).counts(),
                         () -> LastBackup.read(context.store()).time());
-        return new ProgramRoutes(authorized, open, Optional.of(metrics), revocations);
+        return new ProgramRoutes(
+                authorized, open, Optional.of(metrics), revocations, shared::tokenFile);
     }
 
     private MachinesReport report(LastBackup backup) {
-        return MachinesReport.of(context, local, backup).with(plaintext.findings());
+        return MachinesReport.of(context, local, backup)
+                .with(plaintext.findings())
+                .with(unloadedAccessFiles().stream().toList());
+    }
+
+    /// For a machine that stores nothing about its cluster, and so publishes no [MachineFacts].
+    private synchronized Optional<Finding> unloadedAccessFiles() {
+        if (local.isPresent()) {
+            return Optional.empty();
+        }
+        String unloaded;
+        try {
+            unloaded =
+                    shared.facts().pending().stream()
+                            .filter(flag -> flag.matches(ACCESS_FLAGS))
+                            .collect(Collectors.joining(", "));
+        } catch (IOException unreadable) {
+            unloaded = String.valueOf(unreadable.getMessage());
+        }
+        return unloaded.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        new Finding(
+                                MachinesReport.Kind.RESTART_NEEDED,
+                                context.machine().name()
+                                        + " has not loaded the current "
+                                        + unloaded
+                                        + ".",
+                                "Check that the file is valid. If it is, restart 'leme up'."));
     }
 
     private Record greeting() {
@@ -193,7 +228,7 @@ public final class ClusterRoutes implements AutoCloseable {
                 .revoke(
                         target,
                         request.unlisted(),
-                        context.settings().gateway().tokens(),
+                        context.settings().gateway().tokens().flatMap(shared::tokenFile),
                         exchange.revocation());
     }
 
@@ -263,7 +298,7 @@ public final class ClusterRoutes implements AutoCloseable {
 
     private synchronized LocalMachine local() throws IOException {
         if (local.isEmpty()) {
-            local = Optional.of(closer.add(new LocalMachine(context)));
+            local = Optional.of(closer.add(new LocalMachine(context, shared)));
         }
         return local.orElseThrow();
     }

@@ -53,14 +53,14 @@ final class LocalMachine implements AutoCloseable {
     private int roundsToReload;
     private List<Member> savedMembers = List.of();
 
-    LocalMachine(MachineContext context) throws IOException {
+    LocalMachine(MachineContext context, SharedSettings settings) throws IOException {
         this.context = context;
         this.files = context.files();
         this.behindNat = !PeerPorts.isLocal(context.peerUrl());
         this.keys = context.keys().shared();
         this.key = files.ensureKey();
         this.store = context.store();
-        this.settings = new SharedSettings(context);
+        this.settings = settings;
         this.encryption = new SharedEncryption(context);
         this.rotation = new KeyRotation(context, this);
         this.report = new Report(context.gatewayUrl(), keys.generation(), digests());

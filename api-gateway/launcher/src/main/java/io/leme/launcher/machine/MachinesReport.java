@@ -84,7 +84,7 @@ record MachinesReport(
 
     MachinesReport with(List<Finding> further) {
         var all = Stream.concat(problems.stream(), further.stream()).toList();
-        return new MachinesReport(local, machines, all, backup);
+        return new MachinesReport(local, machines, all, backup, archiveHasKeys);
     }
 
     /// The number of problems of every kind, by its label.

@@ -41,7 +41,7 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
     private static final Logger LOG = LoggerFactory.getLogger(UserCertificates.class);
     private static final String PREFIX = "leme/cluster/certificates/";
     private static final String REPLACE = "'leme ca replace' and 'leme ca finish' end it";
-    private static final String TOKENS = "--token-auth-file";
+    private static final String TOKENS = SharedSettings.TOKENS;
     private static final int MAX_DROPPED = 100;
     private static final Duration POLL = Duration.ofMillis(100);
 

@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.lifecycle.Closer;
@@ -68,11 +69,11 @@ class SharedSettingsTest {
                                 .output(
                                         "settings set --logging-format json --token-auth-file "
                                                 + tokens("new")))
-                .contains(
-                        "a needs a restart for --logging-format, --token-auth-file",
-                        "b does not answer");
+                .contains("a needs a restart for --logging-format.", "b does not answer");
 
         assertThat(problems(a)).contains("a has not loaded the current --logging-format");
+        assertEventually(() -> assertThat(statusFor("old", a)).isEqualTo(401));
+        assertThat(statusFor("new", a)).isEqualTo(200);
         b.start("");
         assertThat(statusFor("old", b)).isEqualTo(401);
         assertThat(statusFor("new", b)).isEqualTo(200);
@@ -104,6 +105,28 @@ class SharedSettingsTest {
             assertThat(anonymous.get("/livez").statusCode()).isEqualTo(200);
             assertThat(anonymous.get("/version").statusCode()).isEqualTo(401);
         }
+
+        Files.writeString(file, text + "jwt: []\n");
+        assertThat(problems(a)).doesNotContain("not loaded");
+        Files.writeString(file, text.replace("/livez", "/readyz"));
+        assertThat(problems(a)).contains("has not loaded the current --authentication-config");
+    }
+
+    @Test
+    void aTokenEndsWhenItLeavesItsFileOrTheSettings() throws Exception {
+        Path file = Files.writeString(tokens("kept"), "gone,eve,2,system:masters\n", APPEND);
+        TestMachine a = machine("a").found("--token-auth-file=" + file);
+        assertThat(statusFor("gone", a)).isEqualTo(200);
+
+        Files.writeString(tokens("kept"), "broken\n", APPEND);
+        assertEventually(() -> assertThat(statusFor("gone", a)).isEqualTo(401));
+        assertThat(problems(a)).contains("has not loaded the current --token-auth-file");
+        var _ = tokens("kept");
+        assertThat(problems(a)).doesNotContain("not loaded");
+        assertEventually(() -> assertThat(statusFor("kept", a)).isEqualTo(200));
+
+        assertThat(a.leme().output("settings unset token-auth-file")).contains("up to date");
+        assertEventually(() -> assertThat(statusFor("kept", a)).isEqualTo(401));
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.leme.gateway.authn.Authenticator;
 import io.leme.gateway.authn.BootstrapTokenAuthenticator;
 import io.leme.gateway.authn.CertificateAuthenticator;
 import io.leme.gateway.authn.FrontProxyAuthenticator;
+import io.leme.gateway.authn.ReloadedTokenFile;
 import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenObjects;
@@ -38,6 +39,7 @@ import io.leme.machinery.meta.option.WriteOptions;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.workqueue.PeriodicTask;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -78,9 +80,7 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         trust.clientAuthority()
                 .map(file -> certificates(file, context.revocations(), context))
                 .ifPresent(authenticators::add);
-        trust.tokens()
-                .map(file -> CredentialFiles.tokenFile(file, scope))
-                .ifPresent(authenticators::add);
+        trust.tokens().map(file -> tokens(file, scope, context)).ifPresent(authenticators::add);
         authenticators.add(accounts);
         if (api.bootstrapTokens()) {
             authenticators.add(
@@ -88,6 +88,16 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
         }
         return new AuthenticationWiring(
                 withProviders(authenticators, api, scope, context), accounts);
+    }
+
+    /// Follows the file, unless it is a pipe, which can be read only once.
+    private static Authenticator tokens(Path file, TokenScope scope, WiringContext context) {
+        ReloadedTokenFile tokens = CredentialFiles.tokenFile(file, scope);
+        if (Files.isRegularFile(file)) {
+            PeriodicTask.Task check = () -> tokens.reload(context.tokenFile().apply(file));
+            context.closer().add(PeriodicTask.start("tokens", ReloadedTokenFile.INTERVAL, check));
+        }
+        return tokens;
     }
 
     /// Verifies certificates by the authorities that a file has at the time.

@@ -2,8 +2,7 @@ package io.leme.gateway.server;
 
 import io.leme.common.file.ReloadedFile;
 import io.leme.common.jwt.SigningAlgorithm;
-import io.leme.gateway.authn.Authenticator;
-import io.leme.gateway.authn.TokenFileAuthenticator;
+import io.leme.gateway.authn.ReloadedTokenFile;
 import io.leme.gateway.authn.TokenKeys;
 import io.leme.gateway.authn.TokenScope;
 import io.leme.gateway.config.ApiSettings;
@@ -23,9 +22,9 @@ import java.util.stream.Stream;
 public final class CredentialFiles {
     private CredentialFiles() {}
 
-    public static Authenticator tokenFile(Path file, TokenScope scope) {
+    public static ReloadedTokenFile tokenFile(Path file, TokenScope scope) {
         try {
-            return TokenFileAuthenticator.read(file, scope);
+            return new ReloadedTokenFile(file, scope);
         } catch (IllegalArgumentException mistake) {
             throw new StartupException(String.valueOf(mistake.getMessage()), mistake);
         }

@@ -207,7 +207,8 @@ public final class GatewayServer implements AutoCloseable {
                             new Closer(),
                             gate,
                             egress,
-                            programRoutes.revocations());
+                            programRoutes.revocations(),
+                            programRoutes.tokenFile());
             return serve(
                     closer.add(ApiWiring.open(settings, address().getPort(), context)), extend);
         } catch (IOException | RuntimeException e) {

@@ -7,7 +7,10 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.workqueue.WorkGate;
+import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /// The parts that exist before the first stage, and that all stages share.
@@ -21,6 +24,7 @@ import java.util.function.LongSupplier;
 /// @param gate that controllers and writes pass
 /// @param egress the proxies of outbound connections
 /// @param revocations of client certificates
+/// @param tokenFile as in [ProgramRoutes]
 record WiringContext(
         KindSchemas schemas,
         MemoryBudget memory,
@@ -32,4 +36,5 @@ record WiringContext(
         Closer closer,
         WorkGate gate,
         EgressSelector egress,
-        RevocationCheck.Source revocations) {}
+        RevocationCheck.Source revocations,
+        Function<Path, Optional<Path>> tokenFile) {}
