@@ -35,6 +35,8 @@ public final class BackupCommands {
                     --timeline NAME  Timeline of the archive.
                     --bump-revision N  Add N to the revision and drop the history; 0 does neither
                         (default: beyond any that was used).
+                    --ignore-later-revocations  Do not read the end of the archive, so that
+                        access which has ended after that time comes back.
                     """);
 
     private BackupCommands() {}
