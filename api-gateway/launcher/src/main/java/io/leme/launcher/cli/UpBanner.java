@@ -58,7 +58,9 @@ final class UpBanner {
                         settings.inMemory() ? " (in memory, deleted at the end)" : "",
                         settings.cluster().map(UpBanner::nodes).orElse("")
                                 + limits(settings.api().activity()),
-                        replication(settings) + join.map(UpBanner::joining).orElse(""),
+                        replication(settings)
+                                + join.map(each -> joining(each, UpWorkers.joinFile(data)))
+                                        .orElse(""),
                         launcher(),
                         dataDirectoryFlag,
                         launcher(),
@@ -101,17 +103,17 @@ final class UpBanner {
                         .formatted(machine.name());
     }
 
-    private static String joining(JoinCredentials join) {
+    private static String joining(JoinCredentials join, Path file) {
         return """
-        On each worker, as root:
+        Copy %s to each worker, and run there as root:
 
-          %s
+          kubeadm join --config join.yaml
 
-        The token expires at %s, or with the next start.
+        Its token expires at %s, or with the next start.
         'kubeadm token create' makes another.
 
         """
-                .formatted(join.command(), KubernetesTime.seconds(join.expiry()));
+                .formatted(file, KubernetesTime.seconds(join.expiry()));
     }
 
     private static String limits(Activity activity) {

@@ -7,29 +7,37 @@ import io.leme.launcher.flag.UpBackup;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.DirectoryLock;
+import io.leme.launcher.machine.EndedAccess;
 import io.leme.store.apply.StateRestore;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import io.leme.store.archive.restore.ArchiveReader;
+import io.leme.store.archive.restore.RestoreLog;
+import io.leme.store.archive.restore.TimelineEnds;
+import io.leme.store.base.Ticker;
 import io.leme.store.cli.snapshot.SnapshotCommands;
 import io.leme.store.server.BackupImport;
 import io.leme.store.server.UpRestore;
 import io.leme.store.storage.StorageException;
 import io.leme.store.storage.UnknownFormatException;
+import io.leme.store.storage.rocksdb.RocksBackend;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// `leme restore`. While it writes, the directory has a marker, which keeps `leme up` away and lets
 /// the next restore begin again.
 public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command {
     private static final String MARKER = "restoring";
+    private static final String IGNORE = "--ignore-later-revocations";
     private static final List<String> WRITTEN = List.of("store", "store.partial", "pki", "cluster");
 
     /// @throws StartupException if a restore was interrupted
@@ -42,7 +50,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
 
     @Override
     public void run(CommandLine line) throws IOException {
-        line.need("--archive-url", "--at", "--timeline");
+        line.need("--archive-url", "--at", "--timeline", IGNORE);
         if (line.operands().isEmpty() != line.isGiven("--archive-url")) {
             line.problem("name either a backup FILE or --archive-url URL");
         }
@@ -83,7 +91,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
         }
     }
 
-    private static void restoreOrUndo(
+    private void restoreOrUndo(
             CommandLine line, BackupFile backup, UpDataDirectory data, boolean existed)
             throws IOException {
         Path marker = data.root().resolve(MARKER);
@@ -115,7 +123,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
         DurableFiles.deleteTree(data.root().resolve(MARKER));
     }
 
-    private static void restore(CommandLine line, BackupFile backup, UpDataDirectory data)
+    private void restore(CommandLine line, BackupFile backup, UpDataDirectory data)
             throws IOException {
         boolean rehearsal = line.isOn("--rehearsal");
         var restore = new UpRestore(data.root(), "0", rehearsal);
@@ -128,7 +136,15 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                             line.optional("--timeline"))) {
                 var moment = BackupImport.moment(archive, UpBackup.time(line));
                 UpRestore.KeyInstaller keys =
-                        values -> install(ArchivedManifest.in(values, backup), data, rehearsal);
+                        values -> {
+                            install(ArchivedManifest.in(values, backup), data, rehearsal);
+                            boolean hasSettings =
+                                    values.apply(EndedAccess.SETTINGS_KEY).isPresent();
+                            keep(
+                                    new EndedAccess(data, hasSettings),
+                                    laterStates(line, data),
+                                    backup);
+                        };
                 var _ = restore.run(moment, revisions, keys);
             }
             return;
@@ -147,6 +163,63 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                         BackupImport.content(snapshot),
                         revisions,
                         _ -> install(manifest, data, rehearsal));
+    }
+
+    /// The revocations and the manifest at the end of each timeline after the restored moment.
+    private static List<Map<String, byte[]>> laterStates(CommandLine line, UpDataDirectory data)
+            throws IOException {
+        if (line.isOn(IGNORE) || !(line.isGiven("--at") || line.isGiven("--timeline"))) {
+            return List.of();
+        }
+        var log =
+                new RestoreLog(
+                        ZoneId.systemDefault(),
+                        text -> System.err.println("looking for later revocations: " + text),
+                        Ticker.SYSTEM);
+        Path work = data.root().resolve(MARKER).resolve("end");
+        try {
+            return new TimelineEnds(
+                            line.text("--archive-url"),
+                            line.path("--key-file"),
+                            work,
+                            RocksBackend::open,
+                            log)
+                    .after(
+                            UpBackup.time(line),
+                            line.optional("--timeline"),
+                            List.of(EndedAccess.REVOCATIONS_KEY, ArchivedManifest.KEY));
+        } catch (IOException
+                | StorageException
+                | UncheckedIOException
+                | UnknownFormatException failure) {
+            throw new IOException(
+                    ("the end of the archive can't be read, so users who were revoked later would get"
+                                    + " in again; %s accepts that. The cause: %s")
+                            .formatted(IGNORE, SnapshotCommands.describe(failure)),
+                    failure);
+        }
+    }
+
+    private void keep(EndedAccess access, List<Map<String, byte[]>> states, BackupFile backup)
+            throws IOException {
+        for (Map<String, byte[]> state : states) {
+            byte[] sealed = state.get(ArchivedManifest.KEY);
+            if (sealed != null) {
+                BackupManifest later = BackupManifest.parse(backup.open(sealed));
+                if (states.size() > 1 && !access.isContinuedBy(later)) {
+                    continue;
+                }
+                for (String flag : access.keepKeysAndRemovals(later)) {
+                    out.printf("What was removed from %s later stays removed.%n", flag);
+                }
+            }
+            byte[] revocations = state.get(EndedAccess.REVOCATIONS_KEY);
+            if (revocations != null) {
+                access.keepRevocations(revocations);
+            }
+        }
+        // The CA may be another one now.
+        UpCertificates.operator(UpCertificates.open(access.data().keys()));
     }
 
     private static void install(byte[] manifest, UpDataDirectory data, boolean rehearsal)

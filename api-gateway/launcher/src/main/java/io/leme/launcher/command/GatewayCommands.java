@@ -77,7 +77,7 @@ public final class GatewayCommands {
             Port 0 selects a free port. Flags of 'leme gateway' and 'leme store' work too.
             $ leme up
             $ leme up --members 3
-            $ leme up --join https://10.0.0.1:6443 --token TOKEN
+            $ leme up --join https://10.0.0.1:6443 --token-file token
             $ leme up --in-memory --nodes 3
             $ leme up --workers
             $ leme up --from s3://backups/prod --at 14:05
@@ -103,7 +103,8 @@ public final class GatewayCommands {
             * --join URL  Join the cluster of this gateway, with its settings and keys. 'leme member
                 invite' prints this flag and --token.
             --token TOKEN  Invitation for --join. Later starts need neither.
-            --token-file FILE  File with that token, which keeps it from the list of processes.
+            --token-file FILE  File with that token, or - for standard input. Unlike --token, it
+                is not in the list of processes.
             --name NAME  Name of this member (default: leme; with --join, the host name).
             --advertise-address IP  Address at which other machines and pods reach this one
                 (default: --bind-address, or that of the default route).

@@ -108,7 +108,7 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
         return data.keys().resolve("revocations.json");
     }
 
-    private static RevocationList savedIn(UpDataDirectory data) throws IOException {
+    static RevocationList savedIn(UpDataDirectory data) throws IOException {
         return Files.exists(file(data))
                 ? RecordJson.read(Files.readString(file(data)), RevocationList.class, file(data))
                 : RevocationList.EMPTY;

@@ -31,6 +31,11 @@ import org.slf4j.LoggerFactory;
 final class SharedSettings {
     private static final Logger LOG = LoggerFactory.getLogger(SharedSettings.class);
 
+    static final String KEY = "leme/cluster/settings";
+
+    /// The id of settings that replace those in a restored store, which grant [EndedAccess].
+    static final String RESTORED = "restored";
+
     static final String TOKENS = "--token-auth-file";
 
     /// The flags whose files the gateway reads again while it runs.
@@ -69,7 +74,7 @@ final class SharedSettings {
         this.context = context;
         this.data = context.data();
         this.files = new MachineFiles(data);
-        this.stored = new SealedValue<>(context, "leme/cluster/settings", Content.class);
+        this.stored = new SealedValue<>(context, KEY, Content.class);
         this.inForce = context.machine().flags();
         this.loaded = new TreeMap<>(inForce.digests(data));
         loaded.keySet().forEach(flag -> fixedParts.put(flag, fixedPart(flag)));
@@ -80,6 +85,12 @@ final class SharedSettings {
     void follow(ClusterKeys keys) throws IOException {
         String installed = files.settings().map(MachineFiles.Installed::id).orElse("");
         var version = stored.follow(keys, installed, () -> content(current()));
+        if (installed.equals(RESTORED)) {
+            if (context.isWritable() && publish(content(current()), keys)) {
+                files.save(new MachineFiles.Installed("", current()));
+            }
+            return;
+        }
         // A rehearsal must not get the settings of its original, which name that one's archive.
         if (version.isEmpty() || context.rehearsal()) {
             return;
