@@ -13,15 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /// The servers of a rig's control plane. They run as processes on a machine that is no node, or on
 /// replicas for which that machine is the load balancer.
 final class RigControlPlane implements ProcessGroup {
     private static final String POD_NETWORK = "10.244.0.0/16";
     private static final String WORKERS = "--workers --cluster-cidr " + POD_NETWORK;
-    private static final Pattern JOIN = Pattern.compile("(kubeadm join \\S+ --token .*)\n");
 
     private final Machine machine;
     private final List<Machine> replicas;
@@ -87,7 +84,8 @@ final class RigControlPlane implements ProcessGroup {
         String join =
                 startReplica(first, WORKERS + " --control-plane-endpoint " + machine.address());
         for (Machine next : replicas.subList(1, replicas.size())) {
-            startReplica(next, leme(first, "member invite").replaceFirst("^.*leme up ", ""));
+            next.write("/rig/token", leme(first, "member invite --token-file -"));
+            startReplica(next, "--join " + first.address() + " --token-file /rig/token");
         }
         copyKubeconfig(first);
         machine.write(
@@ -110,17 +108,16 @@ final class RigControlPlane implements ProcessGroup {
                 flags + " --name " + replica.name() + " --bind-address " + replica.address());
     }
 
-    /// Runs `leme up`, and returns the command that it prints for workers.
+    /// Runs `leme up`, and returns the command for workers.
     private String up(String name, Machine host, String flags)
             throws IOException, InterruptedException {
         List<String> command = ServerProgram.lemeUpCommand(settings.javaOptions());
         command.addAll(Machine.words(flags, "--data-dir", dataDirectory(host)));
         ServerProcess leme = host.start("leme", command);
         servers.put(name, leme);
-        Matcher join = JOIN.matcher("");
-        leme.awaitReady(
-                name, Polling.NORMAL, () -> join.reset(Files.readString(leme.log())).find());
-        return join.group(1);
+        leme.awaitReady(name, Polling.NORMAL, () -> leme.logText().contains("kubeadm join"));
+        // All machines share /rig.
+        return "kubeadm join --config " + dataDirectory(host) + "/join.yaml";
     }
 
     /// Runs a command such as `member invite` on a machine of Leme, and returns its output.

@@ -34,9 +34,18 @@ public record JoinCredentials(
         return "https://" + endpoint;
     }
 
-    public String command() {
+    /// The file for `kubeadm join --config`, which keeps the token out of command lines.
+    public String configuration() {
         String hash = Digests.sha256Hex(authority.getPublicKey().getEncoded());
-        return "kubeadm join %s --token %s.%s --discovery-token-ca-cert-hash sha256:%s"
+        return """
+        apiVersion: kubeadm.k8s.io/v1beta4
+        kind: JoinConfiguration
+        discovery:
+          bootstrapToken:
+            apiServerEndpoint: "%s"
+            token: "%s.%s"
+            caCertHashes: ["sha256:%s"]
+        """
                 .formatted(endpoint, tokenId, tokenSecret, hash);
     }
 

@@ -107,6 +107,12 @@ final class UpWorkers {
                 : WorkerInstaller.withInstalledNetwork(root, workers);
     }
 
+    /// The configuration for `kubeadm join`. Its token is not printed, because logs keep the
+    /// output.
+    static Path joinFile(UpDataDirectory data) {
+        return data.root().resolve("join.yaml");
+    }
+
     static JoinCredentials serve(GatewayServer gateway, UpSettings settings)
             throws IOException, InterruptedException {
         UpDataDirectory data = settings.data();
@@ -136,6 +142,7 @@ final class UpWorkers {
                         PemFiles.certificates(data.authority()).getFirst(),
                         Clock.systemUTC().instant().plus(workers.tokenTtl()),
                         new SecureRandom());
+        DurableFiles.writeSecret(joinFile(data), join.configuration());
         cluster.start(workers, machine, join, settings.gateway().controllers());
         cluster.components().awaitIdle(UpCommand.NODES_WAIT);
         return join;

@@ -14,7 +14,8 @@ public final class AdminCommands {
                     $ leme member invite
                     $ leme member invite --ttl 10m --token-file token
                     * --ttl DURATION = 1h  Lifetime of the token.
-                    * --token-file FILE  Write the token to this new file, and name that instead.
+                    * --token-file FILE  New file for the token, or - to print only the token
+                        (default: leme-RANDOM.token).
                     """
                             + SharedFlags.KUBECONFIG);
 

@@ -2,7 +2,10 @@ package io.leme.launcher.flag;
 
 import io.leme.common.cli.CommandLine;
 import io.leme.common.cli.UsageException;
+import java.io.BufferedReader;
+import java.io.Console;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -56,6 +59,9 @@ public record JoinOptions(CommandLine line) {
 
     /// Empty if there is none, or its file has been deleted.
     public Optional<String> token() throws IOException {
+        if (line.text("--token-file").equals("-")) {
+            return typedToken().map(String::strip);
+        }
         Optional<Path> file = tokenFile().filter(Files::exists);
         if (file.isEmpty()) {
             return line.optional("--token");
@@ -65,6 +71,16 @@ public record JoinOptions(CommandLine line) {
         return Optional.of(
                 Files.readString(file.get(), StandardCharsets.ISO_8859_1)
                         .replaceAll("#[^\\r\\n]*|[^!-~]", ""));
+    }
+
+    /// One line of standard input, which a terminal does not show.
+    private static Optional<String> typedToken() throws IOException {
+        Console console = System.console();
+        if (console != null && console.isTerminal()) {
+            return Optional.ofNullable(console.readPassword("Token: ")).map(String::new);
+        }
+        var input = new InputStreamReader(System.in, StandardCharsets.ISO_8859_1);
+        return Optional.ofNullable(new BufferedReader(input).readLine());
     }
 
     public Optional<String> name() {

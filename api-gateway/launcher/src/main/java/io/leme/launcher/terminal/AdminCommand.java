@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Function;
 
 /// `leme member` and `leme ca`. Results go to the output, and advice to the errors.
@@ -60,27 +61,38 @@ final class AdminCommand extends ApiCommand {
         }
     }
 
+    /// The token is in no printed command, because histories and lists of processes would keep it.
     private void invite(Terminal terminal, ObjectNode invitation) {
         String token = invitation.path("token").asText();
-        String flag = "--token " + token;
-        if (line.isGiven("--token-file")) {
-            Path file = terminal.directory().resolve(line.text("--token-file"));
-            try {
-                Files.writeString(
-                        Files.createFile(
-                                file,
-                                PosixFilePermissions.asFileAttribute(
-                                        PosixFilePermissions.fromString("rw-------"))),
-                        token + "\n");
-            } catch (IOException _) {
-                throw new TerminalFailure(file + " exists, or can't be written");
-            }
-            flag = "--token-file " + line.text("--token-file");
+        String name =
+                line.optional("--token-file")
+                        .orElse("leme-%08x.token".formatted(ThreadLocalRandom.current().nextInt()));
+        String command =
+                Printable.of(
+                        "leme up --join "
+                                + invitation.path("url").asText()
+                                + " --token-file "
+                                + name);
+        if (name.equals("-")) {
+            terminal.out().line(Printable.of(token));
+            terminal.note("On the new machine, give this token to: " + command);
+            return;
         }
-        terminal.out()
-                .line(
-                        Printable.of(
-                                "leme up --join " + invitation.path("url").asText() + " " + flag));
+        Path file = terminal.directory().resolve(name);
+        try {
+            Files.writeString(
+                    Files.createFile(
+                            file,
+                            PosixFilePermissions.asFileAttribute(
+                                    PosixFilePermissions.fromString("rw-------"))),
+                    token + "\n");
+        } catch (IOException _) {
+            throw new TerminalFailure(
+                    file + " exists, or can't be written",
+                    "Name another --token-file, or - for the output.");
+        }
+        terminal.note(Printable.of("Move " + name + " to the new machine, and run there:"));
+        terminal.out().line(command);
     }
 
     private static void awaitMachines(Terminal terminal, ClusterConnection api, String path)

@@ -18,6 +18,7 @@ import io.leme.machinery.pki.PkiDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -70,8 +71,22 @@ class JoinRefusalTest {
     }
 
     @Test
+    void theTokenIsInAPrivateFileAndNotInTheOutput() throws IOException {
+        var printed = first.leme().run("member invite");
+        String[] words = printed.out().strip().split(" ", -1);
+        Path file = first.data.resolveSibling(words[5]);
+
+        assertThat(words[4]).isEqualTo("--token-file");
+        assertThat(printed.out() + printed.err()).doesNotContain(Files.readString(file).strip());
+        assertThat(Files.getPosixFilePermissions(file))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        // Only a valid token gets as far as the check of the name.
+        assertRefused("is taken", "--join " + words[3], "--token-file=" + file, "--name=leme");
+    }
+
+    @Test
     void anExpiredTokenIsRefused() {
-        String invitation = first.leme().output("member invite --ttl 1s").strip();
+        String invitation = first.invite("--ttl 1s");
         // The name that is taken keeps it from joining before then.
         assertEventually(() -> assertRefused("has expired", invitation, "--name=leme"));
     }

@@ -38,7 +38,7 @@ final class TestMachine implements AutoCloseable {
         return start("--bind-address=127.0.0.1 " + ports(), flags);
     }
 
-    /// @param invitation as `leme member invite` prints it
+    /// @param invitation from [#invite]
     TestMachine join(String invitation, String... flags) throws Exception {
         return start(invitation.replace("leme up ", "") + " " + ports(), flags);
     }
@@ -62,8 +62,13 @@ final class TestMachine implements AutoCloseable {
         return new TestTerminal(data.getParent()).with("KUBECONFIG", data.resolve("kubeconfig"));
     }
 
-    String invite() {
-        return leme().output("member invite").strip();
+    /// The command of `leme member invite` with the token in it, where tests can change it.
+    String invite(String... flags) {
+        var printed =
+                leme().run(("member invite --token-file - " + String.join(" ", flags)).strip());
+        assertThat(printed.code()).as(printed.err()).isZero();
+        String command = printed.err().substring(printed.err().indexOf("leme up ")).strip();
+        return command.replace("--token-file -", "--token " + printed.out().strip());
     }
 
     String kubeconfig() throws IOException {

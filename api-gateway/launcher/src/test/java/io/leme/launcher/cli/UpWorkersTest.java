@@ -14,14 +14,15 @@ import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PemFiles;
 import io.leme.machinery.pki.SampleRequest;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,10 +42,6 @@ final class UpWorkersTest {
     private static final String INFO = "/api/v1/namespaces/kube-public/configmaps/cluster-info";
     private static final String CLASSES = "/apis/storage.k8s.io/v1/storageclasses";
     private static final String KUBELET_SIGNER = "kube-apiserver-client-kubelet";
-    private static final Pattern JOIN =
-            Pattern.compile(
-                    "kubeadm join 192\\.0\\.2\\.\\d:\\d+ --token ([a-z0-9]{6}\\.[a-z0-9]{16})"
-                            + " --discovery-token-ca-cert-hash sha256:[0-9a-f]{64}\n");
 
     @TempDir private static Path folder;
     private static InProcessCluster cluster;
@@ -112,13 +109,19 @@ final class UpWorkersTest {
     }
 
     @Test
-    void thePrintedTokenGetsANodeItsConfigurationAndCertificate() throws Exception {
-        String token = token(cluster);
+    void theTokenOfTheJoinFileGetsANodeItsConfigurationAndCertificate() throws Exception {
+        String token = token();
         Requester joining = bearer(token);
 
         assertThat(cluster.banner())
                 .containsSubsequence(
-                        "Leme is ready", token, "expires at 2", "kubeadm token create");
+                        folder.resolve("join.yaml").toString(),
+                        "kubeadm join --config join.yaml",
+                        "expires at 2",
+                        "kubeadm token create")
+                .doesNotContain(token.substring(7));
+        assertThat(Files.getPosixFilePermissions(folder.resolve("join.yaml")))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         assertThat(new Requester(withoutCertificate).get(INFO))
                 .contains("jws-kubeconfig-" + token.substring(0, 6), "https://192.0.2.1:");
         assertThat(joining.get(SYSTEM + "configmaps/kubelet-config")).contains("10.96.0.10");
@@ -188,7 +191,7 @@ final class UpWorkersTest {
 
     @Test
     void noCertificateIsIssuedForSystemMasters() throws Exception {
-        Requester joining = bearer(token(cluster));
+        Requester joining = bearer(token());
         joining.expect(403, "POST", CSRS, csr("m", "a", "system:masters", "kube-apiserver-client"));
         joining.expect(201, "POST", CSRS, csr("m", "a", "system:masters", KUBELET_SIGNER));
 
@@ -321,9 +324,13 @@ final class UpWorkersTest {
                 data, Stream.concat(flags, Stream.of(more)).toArray(String[]::new));
     }
 
-    private static String token(InProcessCluster started) {
-        assertThat(started.banner()).containsPattern(JOIN);
-        return JOIN.matcher(started.banner()).results().findFirst().orElseThrow().group(1);
+    private static String token() throws IOException {
+        JsonNode discovery =
+                YamlDocument.strict(Files.readString(folder.resolve("join.yaml")))
+                        .at("/discovery/bootstrapToken");
+        assertThat(discovery.path("apiServerEndpoint").asText()).matches("192\\.0\\.2\\.1:\\d+");
+        assertThat(discovery.at("/caCertHashes/0").asText()).matches("sha256:[0-9a-f]{64}");
+        return discovery.path("token").asText();
     }
 
     private static Requester bearer(String token) {
