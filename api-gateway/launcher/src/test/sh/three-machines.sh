@@ -11,7 +11,7 @@ api() { curl -fsN --cacert ca.crt -H "Authorization: Bearer $token" "https://10.
 
 join() { # MACHINE INVITER
   local line
-  read -ra line < <(on "$2" member invite)
+  read -ra line < <(on "$2" member invite --token-file "$PWD/token-$1-$SECONDS")
   start "$1" "$leme" "${line[@]:1}"
 }
 write() {

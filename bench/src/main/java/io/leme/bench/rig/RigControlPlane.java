@@ -84,8 +84,8 @@ final class RigControlPlane implements ProcessGroup {
         String join =
                 startReplica(first, WORKERS + " --control-plane-endpoint " + machine.address());
         for (Machine next : replicas.subList(1, replicas.size())) {
-            next.write("/rig/token", leme(first, "member invite --token-file -"));
-            startReplica(next, "--join " + first.address() + " --token-file /rig/token");
+            String invite = "member invite --token-file /rig/" + next.name() + ".token";
+            startReplica(next, leme(first, invite).replaceFirst("^.*leme up ", ""));
         }
         copyKubeconfig(first);
         machine.write(

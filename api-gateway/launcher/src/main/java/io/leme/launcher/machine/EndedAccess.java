@@ -54,7 +54,15 @@ public record EndedAccess(UpDataDirectory data, boolean hasSettings) {
     /// @return the flags whose files have lost entries
     public List<String> keepKeysAndRemovals(BackupManifest later) throws IOException {
         var files = new MachineFiles(data);
-        if (later.keys().generation() >= ClusterKeys.readExisting(data.keys()).generation()) {
+        ClusterKeys own = ClusterKeys.readExisting(data.keys());
+        if (later.keys().generation() >= own.generation() && !later.keys().equals(own)) {
+            // From that file, the gateway knows which CAs to take out of the restored ConfigMaps.
+            Path history = data.keys().resolve("ca-history.pem");
+            var replaced =
+                    new StringBuilder(Files.exists(history) ? Files.readString(history) : "");
+            own.files()
+                    .forEach((name, text) -> replaced.append(name.endsWith("ca.crt") ? text : ""));
+            DurableFiles.writeSecret(history, replaced.toString());
             files.install(later.keys());
         }
         MachineFiles.Saved saved = files.saved().orElseThrow();

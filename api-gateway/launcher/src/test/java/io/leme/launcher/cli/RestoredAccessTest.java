@@ -148,8 +148,16 @@ class RestoredAccessTest {
 
         restored.send("GET", TestMachine.SECRETS + "/saved", "");
         assertThat(code(restored, current)).isEqualTo(200);
-        // The old kubeconfig still trusts the gateway, through the cross-signed certificate.
-        assertThat(code(restored, old)).isEqualTo(401);
+        // A client does not show a certificate of a CA that the server does not ask for.
+        assertThat(restored.sendAs(old, "GET", TestMachine.SECRETS, "").body())
+                .contains("system:anonymous");
+        assertEventually(() ->
+                assertThat(
+                                restored.send(
+                                        "GET",
+                                        "/api/v1/namespaces/default/configmaps/kube-root-ca.crt",
+                                        ""))
+                        .containsOnlyOnce("BEGIN CERTIFICATE"));
     }
 
     @Test
