@@ -69,7 +69,7 @@ public final class CertificateAuthenticator implements Authenticator {
         Map<List<X509Certificate>, Known> cache = known;
         try {
             ClientAuthorities.Holder holder = authorities.verify(chain, now);
-            AuthenticationResult verdict = user(holder.subject(), chain.getFirst());
+            AuthenticationResult verdict = user(holder.subject(), chain);
             if (cache.size() >= MAX_CACHED) {
                 cache.clear();
             }
@@ -83,7 +83,7 @@ public final class CertificateAuthenticator implements Authenticator {
         }
     }
 
-    private AuthenticationResult user(CertificateSubject subject, X509Certificate own)
+    private AuthenticationResult user(CertificateSubject subject, List<X509Certificate> chain)
             throws GeneralSecurityException {
         if (subject.commonName().isEmpty()) {
             return new AuthenticationResult.Absent();
@@ -93,12 +93,12 @@ public final class CertificateAuthenticator implements Authenticator {
             return new AuthenticationResult.Refused(
                     "the certificate has several UIDs, or an empty one");
         }
-        var credential = List.of("X509SHA256=" + Digests.sha256Hex(own.getEncoded()));
+        var credential = List.of("X509SHA256=" + Digests.sha256Hex(chain.getFirst().getEncoded()));
         String uid = uids.isEmpty() ? "" : uids.getFirst();
         return new AuthenticationResult.Known(
                 User.authenticated(subject.commonName(), uid, subject.organizations())
                         .with(Map.of("authentication.kubernetes.io/credential-id", credential)),
                 List.of(),
-                revocations.of(own));
+                revocations.of(chain));
     }
 }

@@ -2,9 +2,10 @@ package io.leme.gateway.authn;
 
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 
-/// Tells whether a client certificate is revoked. It goes with all that the certificate has opened:
-/// its cached verdict, its connections and its sessions of the console.
+/// Tells whether a client certificate or a static token has ended. It goes with all that they have
+/// opened: a cached verdict, connections and sessions of the console.
 ///
 /// Threads: any. It never waits. The checks of one certificate are equal.
 @FunctionalInterface
@@ -19,12 +20,12 @@ public interface RevocationCheck {
         UNKNOWN
     }
 
-    /// Makes the check of a certificate whose chain has been verified.
+    /// Makes the check of a certificate whose chain, which begins with it, has been verified.
     @FunctionalInterface
     interface Source {
         Source WITHOUT_LIST = _ -> NONE;
 
-        RevocationCheck of(X509Certificate certificate) throws CertificateException;
+        RevocationCheck of(List<X509Certificate> chain) throws CertificateException;
     }
 
     Status status();

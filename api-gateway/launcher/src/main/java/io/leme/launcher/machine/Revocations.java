@@ -3,6 +3,7 @@ package io.leme.launcher.machine;
 import io.leme.client.kv.Operation;
 import io.leme.common.file.DurableFiles;
 import io.leme.gateway.authn.RevocationCheck;
+import io.leme.gateway.authn.TrustedIssuers;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.machine.ClusterStore.Versioned;
 import io.leme.machinery.pki.CertificateSubject;
@@ -94,8 +95,8 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
     }
 
     static boolean wouldEnd(RevocationList list, RevocationCheck credentials) {
-        return credentials instanceof Check(_, String serial, String user, long signedMillis, _)
-                && list.revokes(serial, user, signedMillis);
+        return credentials instanceof TrustedIssuers(_, _, Check own)
+                && list.revokes(own.serial(), own.user(), own.signedMillis());
     }
 
     /// The confirmation of a machine that also refuses the certificates of other CAs. Release 0.6
@@ -143,7 +144,8 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
     }
 
     @Override
-    public RevocationCheck of(X509Certificate certificate) throws CertificateException {
+    public RevocationCheck of(List<X509Certificate> chain) throws CertificateException {
+        X509Certificate certificate = chain.getFirst();
         String user = CertificateSubject.of(certificate).commonName();
         if (seenUsers.size() < MAX_SEEN_USERS) {
             seenUsers.add(user);

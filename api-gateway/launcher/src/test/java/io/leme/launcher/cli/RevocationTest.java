@@ -212,6 +212,38 @@ class RevocationTest {
     }
 
     @Test
+    void aCaOrATokenThatLeavesItsFileLosesItsWatches() throws Exception {
+        PkiDirectory leaving = KeyFolders.open(folder.resolve("leaving"));
+        PkiDirectory staying = KeyFolders.open(folder.resolve("staying"));
+        String kept = Files.readString(staying.authorityCertificate());
+        Path authorities =
+                Files.writeString(
+                        folder.resolve("cas.crt"),
+                        kept + Files.readString(leaving.authorityCertificate()));
+        Path tokens = Files.writeString(folder.resolve("tokens"), "secret,eve,1,system:masters\n");
+        TestMachine a =
+                machine("a")
+                        .found("--client-ca-file=" + authorities, "--token-auth-file=" + tokens);
+        var version = HttpClient.Version.HTTP_2;
+        var other = watch(RawClient.of(foreign(a, staying, "ann")), version);
+        var watches =
+                List.of(
+                        watch(RawClient.of(foreign(a, leaving, "bob")), version),
+                        watch(
+                                RawClient.withoutCertificate(a.kubeconfig()),
+                                version,
+                                "Authorization",
+                                "Bearer secret"));
+
+        Files.writeString(authorities, kept);
+        Files.writeString(tokens, "");
+
+        assertEventually(PROMISED, () -> assertThat(watches).allMatch(CompletableFuture::isDone));
+        assertThat(other).isNotDone();
+        assertThat(a.send("GET", "/leme/cluster/status", "")).doesNotContain("not loaded");
+    }
+
+    @Test
     void aRevocationFailsWhileItsUserMayHaveOtherAccess() throws Exception {
         Path tokens = Files.writeString(folder.resolve("tokens.csv"), "secret,bob,1\n");
         TestMachine a =

@@ -12,6 +12,7 @@ import io.leme.gateway.authn.RevocationCheck;
 import io.leme.gateway.authn.ServiceAccountTokens;
 import io.leme.gateway.authn.TokenObjects;
 import io.leme.gateway.authn.TokenScope;
+import io.leme.gateway.authn.TrustedIssuers;
 import io.leme.gateway.authn.WebhookTokenAuthenticator;
 import io.leme.gateway.config.AnonymousAccess;
 import io.leme.gateway.config.ApiSettings;
@@ -105,7 +106,10 @@ record AuthenticationWiring(Authenticator authenticator, ServiceAccountTokens ac
             Path file, RevocationCheck.Source revocations, WiringContext context) {
         var authorities = PemFiles.reloadedCertificates(file);
         var authenticator =
-                new CertificateAuthenticator(authorities, revocations, context.wallClock());
+                new CertificateAuthenticator(
+                        authorities,
+                        TrustedIssuers.beside(revocations, authorities),
+                        context.wallClock());
         follow(context, "authorities", authorities, _ -> authenticator.forget());
         return authenticator;
     }
