@@ -104,11 +104,6 @@ final class FirstStart implements AutoCloseable {
                         .toList());
     }
 
-    /// Whether this start makes the store, and no other machine has its data.
-    boolean founds() {
-        return !created.isEmpty();
-    }
-
     private static boolean isAbsent(Path file) {
         return Files.notExists(file, LinkOption.NOFOLLOW_LINKS);
     }

@@ -101,14 +101,7 @@ public record UpCommand(
             List<String> peers = claim(flags, closer);
             FirstStart first = closer.add(FirstStart.in(settings.data(), !peers.isEmpty()));
             boolean newKeys = Files.notExists(settings.data().authority());
-            var generated = new UpKeys(settings, settings.inMemory());
-            if (first.founds()) {
-                UpEncryption.found(settings);
-            }
-            // Before the store, which finds no quorum with certificates of the wrong year.
-            closer.add(KeyRenewal.start(generated::renew));
-            closer.add(
-                    PeriodicTask.start("copies", ReloadedFile.INTERVAL, generated::refreshCopies));
+            UpKeys generated = keys(settings, peers, closer);
             var guard = new SplitGuard(settings);
             UpStore store = UpStore.start(settings, peers, progress, closer);
             watch(store, guard, systemd, closer);
@@ -128,13 +121,9 @@ public record UpCommand(
             var gateway = GatewayServer.open(generated.gateway(store), schemas.join());
             first.watch(closer.add(gateway));
             int port = gateway.address().getPort();
-            var routes =
-                    afterGateway.add(
-                            new ClusterRoutes(
-                                    machine.with(port, gateway::encryption),
-                                    gateway::storedResources,
-                                    System::nanoTime));
-            gateway.add(routes.routes());
+            MachineContext open = machine.with(port, gateway::encryption);
+            var routes = new ClusterRoutes(open, gateway::storedResources, System::nanoTime);
+            gateway.add(afterGateway.add(routes).routes());
             gateway.addCheck(new HealthCheck("encryption-keys", routes::fault));
             var endpoints =
                     new UpEndpoints(String.join(",", store.urls()), settings.localUrl(port));
@@ -151,6 +140,19 @@ public record UpCommand(
             closer.close();
             throw e;
         }
+    }
+
+    /// Has to be called before the store starts, which finds no quorum with certificates of the
+    /// wrong year.
+    private static UpKeys keys(UpSettings settings, List<String> peers, Closer closer)
+            throws IOException {
+        var generated = new UpKeys(settings, settings.inMemory());
+        if (peers.isEmpty()) {
+            UpEncryption.foundIfEmpty(settings);
+        }
+        closer.add(KeyRenewal.start(generated::renew));
+        closer.add(PeriodicTask.start("copies", ReloadedFile.INTERVAL, generated::refreshCopies));
+        return generated;
     }
 
     private static MachineContext context(

@@ -1,5 +1,7 @@
 package io.leme.launcher.cli;
 
+import io.leme.client.kv.ByteSequence;
+import io.leme.common.file.DurableFiles;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.encryption.EncryptionConfig;
 import io.leme.gateway.encryption.EncryptionConfig.Entry;
@@ -7,8 +9,14 @@ import io.leme.gateway.encryption.EncryptionFile;
 import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.gateway.encryption.LoadedKeys;
 import io.leme.gateway.server.StartupException;
+import io.leme.launcher.flag.UpBackup;
+import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.ClusterStore;
+import io.leme.store.archive.format.ArchiveKeys;
+import io.leme.store.archive.format.BackupFile;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,8 +29,12 @@ final class UpEncryption {
 
     /// Gives an empty cluster a key for its Secrets. Has to be called before the store is made, so
     /// that a start that is killed leaves no store without a key.
-    static void found(UpSettings settings) {
-        if (settings.from().isPresent() || settings.follows()) {
+    static void foundIfEmpty(UpSettings settings) throws IOException {
+        UpDataDirectory data = settings.data();
+        if (settings.from().isPresent()
+                || settings.follows()
+                || !isEmpty(data.store())
+                || !isEmpty(data.members())) {
             return;
         }
         EncryptionSettings encryption = settings.encryption();
@@ -32,13 +44,40 @@ final class UpEncryption {
         }
         boolean isDecided = settings.machine().flags().shared().containsKey("--encrypt-secrets");
         if (encryption.generated() && !isDecided) {
-            GeneratedKeyFile.createIfAbsent(settings.data().encryption());
+            GeneratedKeyFile.createIfAbsent(data.encryption());
+        }
+    }
+
+    /// The directory may be a disk that is mounted for the store.
+    private static boolean isEmpty(Path directory) throws IOException {
+        return Files.notExists(directory)
+                || DurableFiles.children(directory).stream()
+                        .allMatch(each -> each.endsWith("lost+found"));
+    }
+
+    /// An encrypted archive has the generated key of its Secrets.
+    private static void takeKeyOfArchive(UpSettings settings, ClusterStore store)
+            throws IOException {
+        if (settings.from().orElse(null) instanceof UpBackup.OfArchive archive
+                && archive.keyFile().isPresent()
+                && Files.notExists(settings.data().encryption())) {
+            var sealed = store.client().kv().get(ByteSequence.utf8(ArchivedManifest.KEY)).first();
+            if (sealed.isPresent()) {
+                var backup = new BackupFile(ArchiveKeys.read(archive.keyFile().get()));
+                String keys =
+                        BackupManifest.parse(backup.open(sealed.get().value().array()))
+                                .encryption();
+                if (!keys.isEmpty()) {
+                    GeneratedKeyFile.write(settings.data().encryption(), keys);
+                }
+            }
         }
     }
 
     /// Refuses to serve Secrets without the generated key that they need. A copy of another cluster
     /// is served all the same, because its other objects are of use.
-    static void requireKeys(UpSettings settings, ClusterStore store) {
+    static void requireKeys(UpSettings settings, ClusterStore store) throws IOException {
+        takeKeyOfArchive(settings, store);
         if (settings.machine().acceptsOlderKeys()
                 || settings.follows()
                 || Files.exists(settings.data().backupMarker())) {

@@ -11,8 +11,10 @@ import io.leme.client.LemeClient;
 import io.leme.client.history.Locator;
 import io.leme.common.file.DurableFiles;
 import io.leme.common.lifecycle.Closer;
+import io.leme.store.archive.format.ArchiveKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.util.Base64;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -162,6 +164,29 @@ class DefaultEncryptionTest {
         restart(a, configuration(rule("keys.kv.leme.io", "{identity: {}}") + ", " + everything));
         assertThat(a.send("GET", "/leme/cluster/status", "")).doesNotContain("in clear");
         assertThat(a.data.resolve("pki/encryption.yaml")).doesNotExist();
+    }
+
+    @Test
+    void aCopyFromAnEncryptedArchiveReadsItsSecrets() throws Exception {
+        Path key =
+                Files.writeString(folder.resolve("key"), ArchiveKeys.generate(new SecureRandom()));
+        Path archive = folder.resolve("archive");
+        TestMachine a = machine("a");
+        Files.createDirectories(a.data.resolve("store"));
+        a.found("--archive-url=" + archive, "--archive-key-file=" + key);
+        write(a, SECRETS, "kept", KEPT);
+        assertThat(a.data.resolve("pki/encryption.yaml")).exists();
+        assertEventually(() -> {
+            try (LemeClient store = a.store("admin")) {
+                assertThat(store.kv().get(utf8(ArchivedManifest.KEY)).first()).isPresent();
+            }
+            assertThat(a.leme().run("status").out()).containsPattern("Backup: +\\d");
+        });
+        a.close();
+
+        TestMachine copy = machine("copy").found("--from=" + archive, "--from-key-file=" + key);
+
+        assertThat(copy.send("GET", SECRETS + "/kept", "")).contains(KEPT);
     }
 
     @Test
