@@ -3,6 +3,7 @@ package io.leme.store.rpc.http;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -30,8 +31,6 @@ public record HttpAccessRules(
     /// Names that nobody can register in the public DNS, such as those of containers and Services.
     private static final Pattern PRIVATE_NAME =
             Pattern.compile("[^.]*|.*\\.(localhost|localdomain|local|internal|home\\.arpa|svc)");
-
-    private static final Pattern MONITOR = Pattern.compile("(Prometheus|kube-probe)/.*");
 
     public HttpAccessRules {
         origins = Set.copyOf(origins);
@@ -66,8 +65,8 @@ public record HttpAccessRules(
                                 "the origin \"" + origin + "\" is not listed in --cors\n"));
     }
 
-    /// A member can't know all its names. So a request without the headers of a browser may also
-    /// have a private name or one of its own with a domain, and that of a monitor any name.
+    /// A member can't know all its names. So a request without the headers of a browser may have
+    /// any name if it comes from another machine, and else a private one.
     private boolean isAllowed(String host, ReceivedRequest request) {
         if (!hosts.isEmpty()) {
             return has(hosts, host);
@@ -79,12 +78,13 @@ public record HttpAccessRules(
                 || NetUtil.isValidIpV6Address(name)) {
             return true;
         }
-        String agent = request.header(HttpHeaderNames.USER_AGENT).orElse("");
+        boolean isRemote =
+                !request.host().isEmpty()
+                        && !InetAddress.ofLiteral(request.host().replaceFirst("%.*", ""))
+                                .isLoopbackAddress();
         return request.header(HttpHeaderNames.ORIGIN).isEmpty()
                 && request.header(HttpHeaderNames.ACCEPT_LANGUAGE).isEmpty()
-                && (PRIVATE_NAME.matcher(name).matches()
-                        || ownNames.contains(name.substring(0, name.indexOf('.')))
-                        || MONITOR.matcher(agent).matches());
+                && (isRemote || PRIVATE_NAME.matcher(name).matches());
     }
 
     private static boolean has(Set<String> allowed, String value) {

@@ -28,8 +28,6 @@ class HttpAccessRulesTest {
                     200 | '' | Accept | */*
                     200 | etcd:2379 | Accept | */*
                     200 | store.prod.svc.cluster.local | Accept | */*
-                    200 | node1.example.com | Accept | */*
-                    200 | alias.example.com | User-Agent | Prometheus/3.5.0
                     403 | localhost:2379 | Origin | https://other.example
                     403 | localhost:2379 | Origin | http://localhost:8080
                     403 | localhost:2379 | Origin | null
@@ -43,6 +41,19 @@ class HttpAccessRulesTest {
     void programsAreServedAndPagesOfOtherSitesAreNot(
             int status, String host, String header, String value) {
         assertThat(status(DEFAULT, false, host, header, value)).isEqualTo(status);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "200, Accept, */*",
+        "421, Accept-Language, en",
+        "421, Origin, http://alias.example"
+    })
+    void aProgramOnAnotherMachineMayUseAnyName(int status, String header, String value) {
+        HttpHeaders headers =
+                new DefaultHttpHeaders().set("Host", "alias.example").set(header, value);
+
+        assertThat(status(DEFAULT, false, headers, "10.0.0.7")).isEqualTo(status);
     }
 
     @Test
@@ -65,9 +76,14 @@ class HttpAccessRulesTest {
     private static int status(
             HttpAccessRules rules, boolean secure, String host, String header, String value) {
         HttpHeaders headers = new DefaultHttpHeaders().set("Host", host).set(header, value);
+        return status(rules, secure, headers, "127.0.0.1");
+    }
+
+    private static int status(
+            HttpAccessRules rules, boolean secure, HttpHeaders headers, String caller) {
         var request =
                 new ReceivedRequest(
-                        "POST", "/", headers, secure, Optional.empty(), "", ByteString.EMPTY);
+                        "POST", "/", headers, secure, Optional.empty(), caller, ByteString.EMPTY);
         return rules.refusal(request).map(reply -> reply.status().code()).orElse(200);
     }
 }
