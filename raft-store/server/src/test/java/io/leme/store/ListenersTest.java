@@ -135,7 +135,7 @@ class ListenersTest {
 
         assertThat(head(urls.getFirst(), get("Host: 10.0.0.1\r\n"))).startsWith("HTTP/1.1 200");
         assertThat(head(urls.getFirst(), get(OWN_HOST))).startsWith("HTTP/1.1 200");
-        assertThat(head(urls.getFirst(), get("Host: other.example\r\n")))
+        assertThat(head(urls.getFirst(), get("Host: localhost.other.example\r\n")))
                 .startsWith("HTTP/1.1 421");
         assertThat(head(urls.getFirst(), post("/v3/kv/put", "", "{}"))).startsWith("HTTP/1.1 405");
         assertThat(overTls(urls.getLast(), "/metrics").body()).contains("etcd_server_has_leader");

@@ -254,6 +254,8 @@ public final class ClientPort implements AutoCloseable {
         } catch (IOException _) {
             // Not on Linux.
         }
+        // It is always allowed, but not with a domain.
+        names.remove("localhost");
         return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).collect(toSet());
     }
 
