@@ -107,10 +107,10 @@ start() {
   prepare "$1"
   use_prepared_files "$1"
   # All that these write, also through RocksDB and Ratis, is their user's alone. A Unix socket gets
-  # its mode from the caller's umask, as in etcd. Builds, which end above, and clients keep that umask.
+  # its mode from the caller's umask, as in etcd. Builds and clients keep that umask.
   case $2 in
-    *StoreMain) options+=("-Dleme.umask=$(umask)") && umask go= ;;
-    *LemeMain | *GatewayMain | *BackupMain | *SnapshotMain | *ImportMain) umask go= ;;
+    *StoreMain | *LemeMain) options+=("-Dleme.umask=$(umask)") && umask go= ;;
+    *GatewayMain | *BackupMain | *SnapshotMain | *ImportMain) umask go= ;;
   esac
   jvm "$1" "$2" ${options[@]+"${options[@]}"}
   exec -a "${process_name:-${words[0]}}" "${words[@]}" "${@:3}"

@@ -42,11 +42,13 @@ final class MemberProcess {
         this.pidFile = folder.resolve(name + ".pid");
         Path launcher = Path.of(System.getenv().getOrDefault("LEME_COMMAND", "leme"));
         // Ctrl-C reaches all processes of a terminal, but the gateway has to stop first.
+        // The script may build, for which it needs the caller's umask and not that of the data.
+        String umask = System.getProperty("leme.umask", "022");
         command =
                 new ProcessBuilder(
                                 "bash",
                                 "-c",
-                                "trap '' INT; exec bash \"$@\"",
+                                "umask " + umask + "; trap '' INT; exec bash \"$@\"",
                                 "bash",
                                 launcher.toAbsolutePath().toString(),
                                 "store",

@@ -36,7 +36,7 @@ class LauncherEnvironmentTest {
     @ParameterizedTest
     @CsvSource({
         "StoreMain, 0077 -Dleme.umask=0002",
-        "LemeMain, 0077",
+        "LemeMain, 0077 -Dleme.umask=0002",
         "GatewayMain, 0077",
         "BackupMain, 0077",
         "SnapshotMain, 0077",
