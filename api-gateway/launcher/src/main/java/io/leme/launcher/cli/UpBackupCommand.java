@@ -104,7 +104,8 @@ public record UpBackupCommand(PrintStream out, PrintStream errors, Map<String, S
         if (isMissing(keyFile) && target.isTaken()) {
             throw target.refusal(
                     keyFile
-                            + " does not exist, and a new key would not open it. Put your copy of the key there");
+                            + " does not exist, and a new key would not open it. Put your"
+                            + " copy of the key there");
         }
         if (isMissing(keyFile) && !creates) {
             throw new IOException(keyFile + " does not exist; --create-key generates a key");

@@ -39,19 +39,21 @@ final class ClusterFindings {
         if (ArchiveCheck.isPlain(context.machine().flags())) {
             add(
                     Kind.PLAIN_ARCHIVE,
-                    "The archive is not encrypted and lacks the cluster's keys, so it is no backup.",
+                    "The archive is not encrypted and lacks the cluster's keys, so it is no"
+                            + " backup.",
                     "Make a key with 'openssl rand -base64 32 >FILE', and keep a copy elsewhere. "
                             + (context.machine().singleMachineFlag().isPresent()
                                     ? "Restart with --archive-key-file FILE."
-                                    : "Run 'leme settings set --archive-key-file FILE', and restart the machines in turn.")
-                            + " Delete the archive's older timelines when you no longer need them.");
+                                    : "Run 'leme settings set --archive-key-file FILE', and"
+                                            + " restart the machines in turn.")
+                            + " Delete its older timelines when you no longer need them.");
         }
         if (lacksBackup && age(context).compareTo(MAX_AGE_WITHOUT_BACKUP) > 0) {
             add(
                     Kind.NO_BACKUP,
                     "The cluster is more than a day old, and has no backup.",
-                    "Run 'leme backup FILE --key-file KEY --create-key' daily, or 'leme settings set"
-                            + " --archive-url URL --archive-key-file KEY'.");
+                    "Run 'leme backup FILE --key-file KEY --create-key' daily, or 'leme settings"
+                            + " set --archive-url URL --archive-key-file KEY'.");
         }
     }
 
