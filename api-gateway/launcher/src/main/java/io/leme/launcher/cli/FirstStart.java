@@ -58,20 +58,23 @@ final class FirstStart implements AutoCloseable {
                                 data.keys()));
     }
 
-    /// A CA alone is no sign, because an operator may have prepared it, and neither are the keys
-    /// that a start makes before its store. Without the CA, no client trusts the new cluster.
+    /// Without the CA, no client trusts a new cluster. Without the operator's certificate, the keys
+    /// are prepared by hand or those of `leme gateway`, and any sign is of others.
     private static boolean hasServed(UpDataDirectory data) {
-        // `leme gateway` issues the front proxy's certificate too, but none for peers.
-        boolean hasUsedKeys =
-                Files.exists(frontProxy(data).certificate())
-                        && Files.exists(data.identity("peer").certificate());
         IdentityFiles authority = data.identity("ca");
         return (Files.exists(authority.certificate()) || Files.exists(authority.key()))
-                && (hasUsedKeys || signsOfStore(data).anyMatch(Files::exists));
+                && Files.exists(data.identity("operator").certificate())
+                && signsOfStore(data).anyMatch(Files::exists);
     }
 
+    /// Files that are written only when there is a store.
     private static Stream<Path> signsOfStore(UpDataDirectory data) {
-        return Stream.of(data.endpoints(), data.workersMarker(), data.cluster().resolve("restore"));
+        return Stream.of(
+                frontProxy(data).certificate(),
+                frontProxy(data).key(),
+                data.endpoints(),
+                data.workersMarker(),
+                data.cluster().resolve("restore"));
     }
 
     /// Issued only after a store has started, so it marks even a copy of `pki/` alone.
@@ -88,10 +91,9 @@ final class FirstStart implements AutoCloseable {
         }
         // A start that was killed while it read a backup has left it.
         Files.deleteIfExists(data.backupMarker());
-        // Those of a store that has been removed together with its CA.
+        // Those of a store that has been removed together with its keys.
         signsOfStore(data).forEach(DurableFiles::deleteTree);
         IdentityFiles proxy = frontProxy(data);
-        Stream.of(proxy.certificate(), proxy.key()).forEach(DurableFiles::deleteTree);
         return new FirstStart(
                 Stream.of(
                                 proxy.certificate(),

@@ -17,34 +17,36 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// A machine without peers does not start empty with keys that clients have used.
 final class LostStoreTest {
+    private static final String KEYS = "pki/ca.crt pki/operator.crt ";
+
     @TempDir private Path data;
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "pki/ca.crt endpoints.properties",
-                "pki/ca.crt pki/peer.crt pki/front-proxy/client.crt",
-                "pki/ca.crt cluster/restore",
-                "pki/ca.crt workers",
-                "pki/ca.crt endpoints.properties store/member.properties store/lock"
+                "endpoints.properties",
+                "pki/front-proxy/client.crt",
+                "cluster/restore",
+                "workers",
+                "endpoints.properties store/member.properties store/lock"
             })
     void usedKeysWithoutDataAreRefused(String files) throws IOException {
-        create(files);
+        create(KEYS + files);
 
         assertThatThrownBy(this::check)
                 .hasMessageContainingAll(
                         "its store is missing", "leme restore", "another --data-dir");
     }
 
-    /// A prepared CA, an interrupted first start, the keys of `leme gateway`, no keys, and a store.
+    /// A prepared CA, an interrupted first start, the keys of `leme gateway`, no CA, and a store.
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "pki/ca.crt pki/ca.key",
-                "pki/ca.crt pki/peer.crt pki/admin.crt pki/front-proxy/ca.crt",
+                "pki/ca.crt pki/ca.key endpoints.properties",
+                KEYS + "pki/admin.crt pki/front-proxy/ca.crt",
                 "pki/ca.crt pki/front-proxy/client.crt kubeconfig",
-                "endpoints.properties kubeconfig",
-                "pki/ca.crt endpoints.properties store/state/current/CURRENT"
+                "pki/operator.crt endpoints.properties",
+                KEYS + "endpoints.properties store/state/current/CURRENT"
             })
     void otherDirectoriesStart(String files) throws IOException {
         create(files);
@@ -56,7 +58,7 @@ final class LostStoreTest {
     void aFirstStartThatFailsCanBeRepeated() throws IOException {
         create("endpoints.properties");
         try (var _ = FirstStart.in(new UpDataDirectory(data), false)) {
-            create("pki/ca.crt pki/peer.crt store/state/CURRENT pki/front-proxy/client.crt");
+            create(KEYS + "store/state/CURRENT pki/front-proxy/client.crt");
         }
 
         check();
@@ -64,7 +66,7 @@ final class LostStoreTest {
 
     @Test
     void onlyAMinorityOfLocalMembersMayBeLost() throws IOException {
-        create("pki/ca.crt endpoints.properties members/m2/raft/log members/m3/raft/log");
+        create(KEYS + "endpoints.properties members/m2/raft/log members/m3/raft/log");
         Files.writeString(data.resolve("members/peer-ports"), "1\n2\n3");
         for (String name : new String[] {"m2", "m3"}) {
             Path mark = data.resolve("members", name, "member.properties");

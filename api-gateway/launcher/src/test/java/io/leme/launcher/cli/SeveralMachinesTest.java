@@ -143,8 +143,8 @@ class SeveralMachinesTest {
         a.close();
         Path lost = Files.move(a.data.resolve("store"), folder.resolve("lost"));
         // As with a CA that an operator has prepared.
-        Files.delete(a.data.resolve("endpoints.properties"));
-        Files.delete(a.data.resolve("pki/front-proxy/client.crt"));
+        Files.delete(a.data.resolve("pki/operator.crt"));
+        Files.delete(a.data.resolve("pki/operator.key"));
 
         a.start(a.ports(), "--bind-address=127.0.0.1");
 
