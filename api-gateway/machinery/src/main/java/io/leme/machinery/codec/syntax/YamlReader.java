@@ -11,6 +11,7 @@ import io.leme.machinery.meta.status.GoText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.charset.CharacterCodingException;
 import java.util.ArrayList;
 import java.util.List;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -65,6 +66,8 @@ public final class YamlReader {
         String text;
         try (var reader = new UnicodeReader(new ByteArrayInputStream(body))) {
             text = reader.readAllAsString();
+        } catch (CharacterCodingException broken) {
+            throw new IOException("yaml: invalid UTF-8 or UTF-16", broken);
         }
         var tabs = new YamlTabs(text);
         var meter = new TreeMeter();

@@ -87,6 +87,12 @@ class YamlReaderTest {
         assertThat(YamlReader.read(text).tree().path("a").asText()).isEqualTo("\u00e9");
     }
 
+    @Test
+    void anInvalidEncodingIsNamed() {
+        assertThatThrownBy(() -> YamlReader.read(new byte[] {'a', ':', ' ', -1}))
+                .hasMessageContaining("invalid UTF-8");
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
