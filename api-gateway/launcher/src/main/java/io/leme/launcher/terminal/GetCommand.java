@@ -10,6 +10,7 @@ import io.leme.launcher.terminal.api.ApiPath;
 import io.leme.launcher.terminal.api.ClusterConnection;
 import io.leme.launcher.terminal.api.HistoryClient;
 import io.leme.launcher.terminal.api.ResourceType;
+import io.leme.launcher.terminal.api.TerminalFailure;
 import io.leme.launcher.terminal.text.Documents;
 import io.leme.launcher.terminal.text.Output;
 import io.leme.launcher.terminal.text.Terminal;
@@ -86,6 +87,9 @@ final class GetCommand extends ApiCommand {
                     "No resources found"
                             + (namespace.isEmpty() ? "" : " in " + namespace + " namespace")
                             + ".");
+        }
+        if (api.hasWarned("decoded are left out")) {
+            throw new TerminalFailure("the list is incomplete, because some objects can't be read");
         }
     }
 

@@ -14,6 +14,7 @@ import io.leme.client.kv.Operation;
 import io.leme.client.kv.Txn;
 import io.leme.fixtures.Eventually;
 import io.leme.gateway.registry.HumanDuration;
+import io.leme.launcher.terminal.TestTerminal;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -215,6 +216,10 @@ class HistoryApiTest extends HistoryAccessContract {
                 .singleElement()
                 .asString()
                 .contains("left out");
+        var terminal =
+                new TestTerminal(gateway.kubeconfig().getParent())
+                        .with("KUBECONFIG", gateway.kubeconfig());
+        assertThat(terminal.failure("get secrets -A --at " + revision)).contains("incomplete");
     }
 
     @Test

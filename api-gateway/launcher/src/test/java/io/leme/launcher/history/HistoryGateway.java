@@ -93,6 +93,10 @@ final class HistoryGateway implements AutoCloseable {
         return firstRevision;
     }
 
+    Path kubeconfig() {
+        return gateway.kubeconfig();
+    }
+
     LemeClient store() {
         return store.client();
     }

@@ -72,6 +72,11 @@ public final class ClusterConnection implements AutoCloseable {
         return hasAnswered;
     }
 
+    /// Whether a warning of the server has had this text in it.
+    public boolean hasWarned(String text) {
+        return warnings.stream().anyMatch(each -> each.contains(text));
+    }
+
     public ObjectNode get(ApiPath path) {
         return get(path, JSON);
     }
