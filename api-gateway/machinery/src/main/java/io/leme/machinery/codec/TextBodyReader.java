@@ -7,6 +7,7 @@ import io.leme.machinery.codec.syntax.CanonicalJson;
 import io.leme.machinery.codec.syntax.JsonParsers;
 import io.leme.machinery.codec.syntax.JsonSyntax;
 import io.leme.machinery.codec.syntax.TreeReader;
+import io.leme.machinery.codec.syntax.WellFormedJson;
 import io.leme.machinery.codec.syntax.WholeNumbers;
 import io.leme.machinery.codec.syntax.YamlReader;
 import io.leme.machinery.codec.text.TextTree;
@@ -55,9 +56,10 @@ final class TextBodyReader {
                 : YamlReader.read(body);
     }
 
-    /// Much of what comes as YAML is a JSON object, which is read faster.
+    /// Much of what comes as YAML is a JSON object, which is read faster. Unlike JSON, YAML with
+    /// invalid Unicode is refused in Kubernetes.
     private Optional<JsonNode> yamlAsJson(byte[] body) {
-        if (body.length > 0 && body[0] == '{') {
+        if (body.length > 0 && body[0] == '{' && Arrays.equals(body, WellFormedJson.of(body))) {
             try {
                 TreeReader.Read read = parsers.read(body, Set.of());
                 if (read.problems().isEmpty()) {
