@@ -116,13 +116,13 @@ record NamespaceDeletion(
     }
 
     /// What a batch keeps of an object, because whole ones need not fit the heap.
-    private record Listed(NamespacedName name, String uid) {}
+    private record Listed(String name, String uid) {}
 
     /// @return whether there was any object
     private boolean forEachBatch(Iterable<ApiObject> objects, Consumer<List<Listed>> deletion) {
         Iterator<List<Listed>> batches =
                 StreamSupport.stream(objects.spliterator(), false)
-                        .map(each -> new Listed(each.name(), each.meta().uid()))
+                        .map(each -> new Listed(each.meta().name(), each.meta().uid()))
                         .gather(Gatherers.windowFixed(BATCH_OBJECTS))
                         .iterator();
         if (!batches.hasNext()) {
@@ -155,7 +155,7 @@ record NamespaceDeletion(
                         Optional.empty(),
                         Optional.of(PropagationPolicy.BACKGROUND));
         try {
-            resource.delete(CONTROLLER, object.name(), same);
+            resource.delete(CONTROLLER, new NamespacedName(name(), object.name()), same);
         } catch (ApiException failure) {
             failure.throwUnless(StatusReason.NOT_FOUND);
         }
