@@ -2,24 +2,15 @@ package io.leme.gateway.history;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.TableColumn;
 import io.leme.machinery.meta.GroupVersion;
-import java.util.List;
 
-/// The API group and its resources.
+/// The API group. Commands of a terminal use it too, so it refers to nothing that serves it.
 public final class HistoryGroup {
     public static final GroupVersion VERSION = new GroupVersion("history.leme.io", "v1alpha1");
 
     private HistoryGroup() {}
-
-    public static List<Resource> resources(HistorySources sources) {
-        return List.of(
-                new ChangeResource(sources),
-                new ComparisonResource(sources),
-                new MomentResource(sources));
-    }
 
     /// The beginning of the definition of a kind in this group.
     public static ResourceDefinitionBuilder describe(String plural, String kind) {

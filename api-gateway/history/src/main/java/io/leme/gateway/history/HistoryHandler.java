@@ -6,7 +6,9 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.ResourceRoutes;
 import io.leme.gateway.http.request.RequestInfo;
+import io.leme.gateway.registry.Resource;
 import java.time.InstantSource;
+import java.util.List;
 
 /// Prepares the requests for the group, and hands all others on.
 ///
@@ -14,6 +16,14 @@ import java.time.InstantSource;
 /// @param routes the end of the handler chain
 public record HistoryHandler(HistorySources sources, InstantSource clock, Handler routes)
         implements Handler {
+
+    /// The resources of the group.
+    public List<Resource> resources() {
+        return List.of(
+                new ChangeResource(sources),
+                new ComparisonResource(sources),
+                new MomentResource(sources));
+    }
 
     @Override
     public Reply handle(Exchange exchange) {

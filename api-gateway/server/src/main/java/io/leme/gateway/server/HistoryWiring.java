@@ -4,7 +4,6 @@ import io.leme.client.LemeClient;
 import io.leme.common.top.TrafficMeter;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.config.StoreAccess;
-import io.leme.gateway.history.HistoryGroup;
 import io.leme.gateway.history.HistoryHandler;
 import io.leme.gateway.history.HistorySources;
 import io.leme.gateway.history.store.MetricsReader;
@@ -88,8 +87,9 @@ record HistoryWiring(
                         stores.format(),
                         context.schemas(),
                         context.wallClock());
-        catalog.addComputed(HistoryGroup.resources(sources));
-        return new HistoryHandler(sources, context.clock(), routes);
+        var handler = new HistoryHandler(sources, context.clock(), routes);
+        catalog.addComputed(handler.resources());
+        return handler;
     }
 
     private Handler withStores(Handler routes) {
