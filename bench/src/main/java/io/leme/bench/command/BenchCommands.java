@@ -370,7 +370,7 @@ public final class BenchCommands {
 
     private static final String CAMPAIGN =
             """
-            Writes the report verify.html, and exits with 1 after a violation, or without a fault.
+            Writes verify.html, and exits with 1 after a violation, or without a fault.
             * --seed N  Seed of the first round, incremented for later ones (default: random).
             * --duration DURATION = 60s  Total time under faults, without starts and checks.
             --round DURATION = 60s  Time after which a new cluster is started.

@@ -59,7 +59,7 @@ class AdmissionPluginsPageTest {
         assertThat(ApiOptions.settings(line).admission())
                 .isEqualTo(
                         new AdmissionSettings(
-                                BuiltInPlugin.STANDARD, true, Optional.of(file), 300, 40));
+                                BuiltInPlugin.STANDARD, false, Optional.of(file), 300, 40));
         assertThat(line.problems()).isEmpty();
     }
 

@@ -28,7 +28,7 @@ class GatewayCallTest {
                     kv/txn | {"success":[{},null]} | success[1] | an object
                     kv/txn | {"compare":[{},{"key":"!"}]} | compare[1].key | a string in base64
                     watch | {} {"create_request":"a"} | create_request | an object
-                    auth/user/add | {"name":["a","b"]} | name | a string
+                    auth/user/add | {"name":["a","b"]} | name | a string of valid Unicode
                     cluster/member/remove | {"ID":-1} | ID | a number of type uint64
                     cluster/member/remove | {"ID":["1e999999999"]} | ID | a number of type uint64
                     """)
