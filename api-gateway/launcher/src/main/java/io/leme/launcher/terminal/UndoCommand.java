@@ -97,7 +97,8 @@ final class UndoCommand extends ApiCommand {
         String altered = altered(plan.path("request"), result);
         if (!altered.isEmpty()) {
             throw new TerminalFailure(
-                    "the undo is incomplete, because the server has not stored these fields as planned: "
+                    "the undo is incomplete, because the server has not stored these fields as"
+                            + " planned: "
                             + altered);
         }
     }

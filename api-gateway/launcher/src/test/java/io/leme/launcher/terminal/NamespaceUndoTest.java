@@ -92,7 +92,8 @@ class NamespaceUndoTest {
                 .create(
                         rbac + "clusterrolebindings",
                         """
-                        {"metadata": {"name": "ann"}, "roleRef": {"kind": "ClusterRole", "name": "ann"},
+                        {"metadata": {"name": "ann"},
+                         "roleRef": {"kind": "ClusterRole", "name": "ann"},
                          "subjects": [{"kind": "User", "name": "ann"}]}
                         """);
         String undo = "undo namespace/part --at " + then;

@@ -130,7 +130,8 @@ final class UndoFindings {
     void restoreKeys(String namespace) {
         restoreKeys = Optional.of("/kv/%s/?restore=%d".formatted(namespace, referents.revision()));
         warn(
-                "the keys of revision %d come back, unless they exist; those with a lease get a new one, and expire after its time to live"
+                ("the keys of revision %d come back, unless they exist; those with a lease get"
+                                + " a new one, and expire after its time to live")
                         .formatted(referents.revision()));
     }
 

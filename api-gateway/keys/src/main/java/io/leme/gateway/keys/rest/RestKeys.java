@@ -283,7 +283,8 @@ record RestKeys(RestTarget target, Request request) {
     static RequestOp deletion(ByteString prefix, boolean all) {
         if (prefix.isEmpty() != all) {
             throw ApiErrors.badRequest(
-                    "to delete several keys, give either a prefix that is not empty, or all=1 (in a transaction, \"all\": true)");
+                    "to delete several keys, give either a prefix that is not empty, or all=1"
+                            + " (in a transaction, \"all\": true)");
         }
         RangeRequest.Builder range = Operations.prefix(prefix);
         return Operations.of(
