@@ -240,6 +240,8 @@ abstract class KeySpaceContract {
     void aStartRemovesOnlyTheMarkedSpacesOfNamespacesThatAreGone() throws Exception {
         String kept = "/kv/" + cluster.newNamespace() + "/a";
         cluster.put(kept, "kept");
+        String living = spaceOf(cluster.newNamespace());
+        cluster.store().kv().put(utf8(living + "k/a"), utf8(""));
         String unknown = "/kv/registry/" + UUID.randomUUID();
         long lease = cluster.store().leases().grant(3600).id();
         List<String> foreign =
@@ -269,22 +271,18 @@ abstract class KeySpaceContract {
         assertEventually(() -> assertThat(stored("/kv/registry/zz-gone/")).isEmpty());
         assertThat(stored("/kv/registry/0-gone/")).isEmpty();
         assertThat(stored("/kv/registry/")).containsAll(foreign);
+        assertThat(stored(living)).containsExactly(living + "k/a", living + "owner");
         assertThat(cluster.admin("GET", kept, "").body()).isEqualTo("kept");
     }
 
     @Test
-    void aSpaceIsMarkedAfterItsFirstPutOrAtAStart() throws Exception {
-        String written = cluster.newNamespace();
+    void aSpaceIsMarkedAfterItsFirstPut() throws Exception {
         String empty = spaceOf(cluster.newNamespace());
-        String unmarked = spaceOf(cluster.newNamespace());
-        cluster.store().kv().put(utf8(unmarked + "k/a"), utf8(""));
+        String written = cluster.newNamespace();
 
         cluster.put("/kv/" + written + "/a", "");
-        assertEventually(() -> assertThat(stored(spaceOf(written) + "owner")).hasSize(1));
-        cluster.gateway();
 
-        assertEventually(() ->
-                assertThat(stored(unmarked)).containsExactly(unmarked + "k/a", unmarked + "owner"));
+        assertEventually(() -> assertThat(stored(spaceOf(written) + "owner")).hasSize(1));
         assertThat(stored(empty)).isEmpty();
     }
 
