@@ -75,9 +75,10 @@ public record JoinOptions(CommandLine line) {
 
     /// One line of standard input, which a terminal does not show.
     private static Optional<String> typedToken() throws IOException {
-        Console console = System.console();
-        if (console != null && console.isTerminal()) {
-            return Optional.ofNullable(console.readPassword("Token: ")).map(String::new);
+        Optional<Console> terminal =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal);
+        if (terminal.isPresent()) {
+            return terminal.map(each -> each.readPassword("Token: ")).map(String::new);
         }
         var input = new InputStreamReader(System.in, StandardCharsets.ISO_8859_1);
         return Optional.ofNullable(new BufferedReader(input).readLine());
