@@ -32,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /// `leme restore`. While it writes, the directory has a marker, which keeps `leme up` away and lets
 /// the next restore begin again.
@@ -135,16 +136,7 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                             line.path("--key-file"),
                             line.optional("--timeline"))) {
                 var moment = BackupImport.moment(archive, UpBackup.time(line));
-                UpRestore.KeyInstaller keys =
-                        values -> {
-                            install(ArchivedManifest.in(values, backup), data, rehearsal);
-                            boolean hasSettings =
-                                    values.apply(EndedAccess.SETTINGS_KEY).isPresent();
-                            keep(
-                                    new EndedAccess(data, hasSettings),
-                                    laterStates(line, data),
-                                    backup);
-                        };
+                UpRestore.KeyInstaller keys = values -> installAt(values, line, backup, data);
                 var _ = restore.run(moment, revisions, keys);
             }
             return;
@@ -163,6 +155,22 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                         BackupImport.content(snapshot),
                         revisions,
                         _ -> install(manifest, data, rehearsal));
+    }
+
+    /// Installs the keys and settings of a moment, without the access that has ended since.
+    private void installAt(
+            Function<String, Optional<byte[]>> values,
+            CommandLine line,
+            BackupFile backup,
+            UpDataDirectory data)
+            throws IOException {
+        byte[] manifest = ArchivedManifest.in(values, backup);
+        install(manifest, data, line.isOn("--rehearsal"));
+        boolean hasSettings = values.apply(EndedAccess.SETTINGS_KEY).isPresent();
+        var access = new EndedAccess(data, BackupManifest.parse(manifest), hasSettings);
+        keep(access, laterStates(line, data), backup);
+        // The CA may be another one now.
+        UpCertificates.operator(UpCertificates.open(data.keys()));
     }
 
     /// The revocations and the manifest at the end of each timeline after the restored moment.
@@ -193,8 +201,8 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                 | UncheckedIOException
                 | UnknownFormatException failure) {
             throw new IOException(
-                    ("the end of the archive can't be read, so users who were revoked later would get"
-                                    + " in again; %s accepts that. The cause: %s")
+                    ("the end of the archive can't be read, so users who were revoked later would"
+                                    + " get in again; %s accepts that. The cause: %s")
                             .formatted(IGNORE, SnapshotCommands.describe(failure)),
                     failure);
         }
@@ -218,8 +226,6 @@ public record UpRestoreCommand(PrintStream out) implements CommandRunner.Command
                 access.keepRevocations(revocations);
             }
         }
-        // The CA may be another one now.
-        UpCertificates.operator(UpCertificates.open(access.data().keys()));
     }
 
     private static void install(byte[] manifest, UpDataDirectory data, boolean rehearsal)

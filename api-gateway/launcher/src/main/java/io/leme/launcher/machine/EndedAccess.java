@@ -19,9 +19,7 @@ import java.util.regex.Pattern;
 /// Ends in a restored data directory the access that its cluster has ended later: revoked
 /// certificates, replaced CAs, and the tokens, CAs and keys that have left their files. Entries
 /// that those files got later are not taken over, because the restore may be meant to undo them.
-///
-/// @param hasSettings whether the restored state has those of `leme settings`
-public record EndedAccess(UpDataDirectory data, boolean hasSettings) {
+public final class EndedAccess {
     public static final String REVOCATIONS_KEY = Revocations.KEY;
     public static final String SETTINGS_KEY = SharedSettings.KEY;
 
@@ -37,9 +35,20 @@ public record EndedAccess(UpDataDirectory data, boolean hasSettings) {
                     "--service-account-key-file",
                     PEM);
 
+    private final UpDataDirectory data;
+    private final boolean hasSettings;
+    private ClusterKeys own;
+
+    /// @param restored has been installed in the directory
+    /// @param hasSettings whether the restored state has those of `leme settings`
+    public EndedAccess(UpDataDirectory data, BackupManifest restored, boolean hasSettings) {
+        this.data = data;
+        this.own = restored.keys();
+        this.hasSettings = hasSettings;
+    }
+
     /// Whether a later manifest is of this cluster, and not of another one with the same archive.
-    public boolean isContinuedBy(BackupManifest later) throws IOException {
-        ClusterKeys own = ClusterKeys.readExisting(data.keys());
+    public boolean isContinuedBy(BackupManifest later) {
         return later.keys().generation() > own.generation()
                 || Objects.equals(later.keys().files().get("ca.key"), own.files().get("ca.key"));
     }
@@ -54,7 +63,6 @@ public record EndedAccess(UpDataDirectory data, boolean hasSettings) {
     /// @return the flags whose files have lost entries
     public List<String> keepKeysAndRemovals(BackupManifest later) throws IOException {
         var files = new MachineFiles(data);
-        ClusterKeys own = ClusterKeys.readExisting(data.keys());
         if (later.keys().generation() >= own.generation() && !later.keys().equals(own)) {
             // From that file, the gateway knows which CAs to take out of the restored ConfigMaps.
             Path history = data.keys().resolve("ca-history.pem");
@@ -64,6 +72,7 @@ public record EndedAccess(UpDataDirectory data, boolean hasSettings) {
                     .forEach((name, text) -> replaced.append(name.endsWith("ca.crt") ? text : ""));
             DurableFiles.writeSecret(history, replaced.toString());
             files.install(later.keys());
+            own = later.keys();
         }
         MachineFiles.Saved saved = files.saved().orElseThrow();
         SavedFlags flags = saved.flags();

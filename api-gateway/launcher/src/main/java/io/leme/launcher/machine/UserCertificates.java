@@ -157,8 +157,8 @@ record UserCertificates(MachineContext context, Revocations revocations, List<Ma
         if (!known && !unlisted) {
             throw Admissions.conflict(
                     ("no certificate of '%s' is listed, or has been used at this gateway. Check"
-                                    + " the spelling; for a user of --client-ca-file or of a signing"
-                                    + " request, add --unlisted")
+                                    + " the spelling; for a user of --client-ca-file or of a"
+                                    + " signing request, add --unlisted")
                             .formatted(wanted));
         }
         long now = context.clock().millis();

@@ -3,6 +3,7 @@ package io.leme.launcher.cli;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
@@ -16,6 +17,7 @@ import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.cli.snapshot.SnapshotCommands;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.server.UpRestore;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -158,6 +160,37 @@ class RestoredAccessTest {
                                         "/api/v1/namespaces/default/configmaps/kube-root-ca.crt",
                                         ""))
                         .containsOnlyOnce("BEGIN CERTIFICATE"));
+    }
+
+    @Test
+    void anEndThatCannotBeReadIsRefusedUntilThatIsAccepted() throws Exception {
+        TestMachine a = archived();
+        String before = moment();
+        a.writeSecret("first");
+        TestMachine restored = machine("restored");
+        assertEventually(() ->
+                assertThatCode(() -> restore(restored, before, "--rehearsal"))
+                        .doesNotThrowAnyException());
+        List<Path> sound = segments();
+        a.writeSecret("second");
+        assertEventually(() -> assertThat(segments()).isNotEqualTo(sound));
+        a.close();
+        for (Path segment : segments()) {
+            if (!sound.contains(segment)) {
+                Files.writeString(segment, "damaged");
+            }
+        }
+
+        assertThatThrownBy(() -> restore(restored, before)).hasMessageContaining("revoked later");
+        assertThat(restored.data).doesNotExist();
+        restore(restored, before, "--ignore-later-revocations");
+    }
+
+    private List<Path> segments() throws IOException {
+        return DurableFiles.tree(folder.resolve("archive")).stream()
+                .filter(file -> file.toString().endsWith(".segment"))
+                .sorted()
+                .toList();
     }
 
     @Test
