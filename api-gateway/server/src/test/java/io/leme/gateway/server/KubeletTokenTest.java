@@ -172,7 +172,7 @@ class KubeletTokenTest extends EngineFixture {
         assertThatThrownBy(() -> requestFor(uid, "'of-disk'"))
                 .isInstanceOfSatisfying(
                         ApiException.class,
-                        failure -> assertThat(failure.status().code()).isEqualTo(500));
+                        failure -> assertThat(failure.status().code()).isEqualTo(429));
     }
 
     private void createDriver(String name, String audience) {

@@ -92,7 +92,8 @@ record TokenAudiences(ObjectLookup objects, PermissionCheck permissions) {
             }
         }
         if (undecided != null) {
-            throw undecided;
+            throw ApiErrors.tooManyRequests(
+                    "the audience can't be validated now: " + undecided.status().message(), 1);
         }
         if (!errors.isEmpty()) {
             throw request.refusal(
