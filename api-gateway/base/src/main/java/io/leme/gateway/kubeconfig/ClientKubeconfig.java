@@ -85,6 +85,10 @@ public final class ClientKubeconfig {
         return user.at(field).isPresent();
     }
 
+    public boolean hasProxy() {
+        return cluster.at("proxy-url").hasText();
+    }
+
     public String clusterName() {
         return context.at("cluster").text();
     }

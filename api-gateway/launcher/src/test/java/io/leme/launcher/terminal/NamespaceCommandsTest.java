@@ -10,6 +10,8 @@ import io.leme.launcher.cli.InProcessCluster;
 import io.leme.launcher.command.GatewayCommands;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -103,6 +105,23 @@ class NamespaceCommandsTest {
 
             assertThat(new TestTerminal(folder).run(command + " --kubeconfig " + file).code())
                     .isEqualTo(name.equals("kubernetes") ? 0 : 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"kv list", "log --keys --prefix a"})
+    void theProxyOfAKubeconfigIsNotBypassed(String command) throws Exception {
+        String config = Files.readString(folder.resolve("leme-data/kubeconfig"));
+        Path file = folder.resolve("leme-data/proxied");
+        try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            String url = "http://127.0.0.1:" + proxy.getLocalPort();
+            Files.writeString(
+                    file, config.replace("    server:", "    proxy-url: " + url + "\n    server:"));
+
+            var result = new TestTerminal(folder).run(command + " --kubeconfig " + file);
+
+            assertThat(result.code()).isEqualTo(1);
+            assertThat(result.err()).contains("can't follow the kubeconfig's proxy-url");
         }
     }
 

@@ -58,6 +58,11 @@ public final class GatewayKeys {
             throw new TerminalFailure(
                     "gRPC can't reach the keys of a server with a path: " + server);
         }
+        if (config.hasProxy()) {
+            throw new TerminalFailure(
+                    "commands on keys can't follow the kubeconfig's proxy-url",
+                    "Use a context without proxy-url, or curl with --proxy.");
+        }
         requireListening(server);
         WebhookUser user =
                 config.credentials(
