@@ -99,6 +99,7 @@
     <allow pkg="io.leme.gateway.config"/>
     <allow pkg="io.leme.gateway.aggregation"/>
     <allow class="io.leme.gateway.webhook.ConversionWarnings"/>
+    <allow class="io.leme.gateway.webhook.ReviewWebhook"/>
     <allow pkg="io.leme.gateway.http"/>
   </subpackage>
 

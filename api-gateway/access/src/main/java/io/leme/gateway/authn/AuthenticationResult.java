@@ -35,7 +35,19 @@ public sealed interface AuthenticationResult {
     /// The credentials are invalid.
     ///
     /// @param reason for the log and for token reviews; never sent to the caller
-    record Refused(String reason) implements AuthenticationResult {}
+    /// @param undecided whether the only objection is that a webhook could not check them
+    record Refused(String reason, boolean undecided) implements AuthenticationResult {
+        public Refused(String reason) {
+            this(reason, false);
+        }
+
+        /// It is decided if an earlier authenticator has recognized and refused the credentials.
+        Refused after(AuthenticationResult earlier) {
+            return earlier instanceof Refused && !earlier.equals(INVALID_TOKEN)
+                    ? new Refused(reason)
+                    : this;
+        }
+    }
 
     /// The request has no credentials. It is that of [User#ANONYMOUS] on these paths, and refused
     /// on others.

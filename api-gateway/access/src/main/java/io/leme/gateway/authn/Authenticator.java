@@ -32,7 +32,7 @@ public interface Authenticator {
                     case AuthenticationResult.Known known -> {
                         return known;
                     }
-                    case AuthenticationResult.Refused refused -> result = refused;
+                    case AuthenticationResult.Refused refused -> result = refused.after(result);
                     case AuthenticationResult.AnonymousOn anonymous -> result = anonymous;
                     case AuthenticationResult.Absent _ -> {}
                 }

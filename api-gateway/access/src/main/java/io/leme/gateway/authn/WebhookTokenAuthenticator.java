@@ -36,7 +36,7 @@ public record WebhookTokenAuthenticator(
             return result(status(spec), wanted);
         } catch (WebhookCallException failure) {
             return new AuthenticationResult.Refused(
-                    "the token webhook failed: " + failure.getMessage());
+                    "the token webhook failed: " + failure.getMessage(), true);
         }
     }
 
@@ -89,7 +89,7 @@ public record WebhookTokenAuthenticator(
             String error = status.path("error").asText("");
             return error.isEmpty()
                     ? AuthenticationResult.INVALID_TOKEN
-                    : new AuthenticationResult.Refused(error);
+                    : new AuthenticationResult.Refused(error, true);
         }
         List<String> named = TextList.of(status.path("audiences"));
         List<String> audiences = scope.matching(wanted, named);

@@ -9,7 +9,9 @@ import io.leme.gateway.config.WebhookSettings;
 import io.leme.gateway.configfile.ConfigFileException;
 import io.leme.gateway.kubeconfig.WebhookKubeconfig;
 import io.leme.gateway.webhook.ReviewCache;
+import io.leme.gateway.webhook.ReviewWebhook;
 import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.IdentityFiles;
 import io.leme.machinery.pki.PkiDirectory;
@@ -68,6 +70,34 @@ class TokenWebhookTest {
     }
 
     @Test
+    void withoutCallsOnlyCachedAnswersAreGiven() throws IOException {
+        server.answer(_ -> JO);
+        Authenticator webhook = open(server.kubeconfig(""));
+        AuthenticationResult cached = ask(webhook, "old");
+        int calls = server.calls().size();
+
+        ReviewWebhook.withoutCalls(() -> {
+            assertThat(ask(webhook, "old")).isEqualTo(cached);
+            assertThatThrownBy(() -> ask(webhook, "new")).isInstanceOf(ApiException.class);
+        });
+
+        assertThat(server.calls()).hasSize(calls);
+    }
+
+    @Test
+    void aFailureLeavesATokenUndecidedUnlessAnotherAuthenticatorHasRefusedIt() throws IOException {
+        server.answer(_ -> "404");
+        Authenticator webhook = open(server.kubeconfig(""));
+        Authenticator accounts = _ -> new AuthenticationResult.Refused("the account is deleted");
+        Authenticator file = _ -> AuthenticationResult.INVALID_TOKEN;
+
+        assertThat(ask(Authenticator.firstOf(List.of(file, webhook)), "t"))
+                .hasFieldOrPropertyWithValue("undecided", true);
+        assertThat(ask(Authenticator.firstOf(List.of(accounts, webhook)), "t"))
+                .hasFieldOrPropertyWithValue("undecided", false);
+    }
+
+    @Test
     void theWebhookMayNameTheAudiencesOfAToken() throws IOException {
         server.answer(_ -> "{authenticated: true, user: {username: jo}, audiences: [vault, mail]}");
 
@@ -82,7 +112,7 @@ class TokenWebhookTest {
         server.answer(_ -> "{error: directory is down}");
         Authenticator webhook = open(server.kubeconfig(""));
         assertThat(ask(webhook, "t"))
-                .isEqualTo(new AuthenticationResult.Refused("directory is down"));
+                .isEqualTo(new AuthenticationResult.Refused("directory is down", true));
 
         server.answer(_ -> JO);
 

@@ -3,6 +3,7 @@ package io.leme.gateway.webhook;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.machinery.clock.WaitLimit;
+import io.leme.machinery.meta.status.ApiErrors;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
@@ -19,6 +20,8 @@ public final class ReviewWebhook {
 
     /// Tokens are reviewed before the limit of concurrent requests applies.
     private static final int MAX_CALLS = 1024;
+
+    private static final ScopedValue<Boolean> MAY_CALL = ScopedValue.newInstance();
 
     private final Semaphore calls = new Semaphore(MAX_CALLS);
     private final WebhookClient client;
@@ -45,8 +48,16 @@ public final class ReviewWebhook {
         return version;
     }
 
+    /// Does work that may use only cached answers. It gets an `ApiException` where it needs a call.
+    public static void withoutCalls(Runnable work) {
+        ScopedValue.where(MAY_CALL, false).run(work);
+    }
+
     /// Posts a review, and returns the `status` of the answer.
     public JsonNode status(String group, String kind, ObjectNode spec) throws WebhookCallException {
+        if (!MAY_CALL.orElse(true)) {
+            throw ApiErrors.retryLater("the webhook's answer is not cached");
+        }
         ObjectNode review =
                 spec.objectNode().put("kind", kind).put("apiVersion", group + "/" + version);
         review.putObject("metadata");

@@ -127,7 +127,7 @@ public final class Reviews {
     /// In kube-apiserver's form, which people search for.
     private static String error(AuthenticationResult result) {
         String invalid = AuthenticationResult.INVALID_TOKEN.reason();
-        return result instanceof AuthenticationResult.Refused(String reason)
+        return result instanceof AuthenticationResult.Refused(String reason, _)
                         && !reason.equals(invalid)
                 ? List.of(invalid, reason).toString()
                 : invalid;

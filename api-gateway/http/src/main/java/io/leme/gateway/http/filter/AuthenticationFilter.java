@@ -44,7 +44,7 @@ record AuthenticationFilter(Authenticator authenticator) implements Filter {
                     when paths.contains(exchange.request().path()) -> {}
             case AuthenticationResult.Absent _, AuthenticationResult.AnonymousOn _ ->
                     throw ApiErrors.unauthorized();
-            case AuthenticationResult.Refused(String reason) -> throw refusal(exchange, reason);
+            case AuthenticationResult.Refused(String reason, _) -> throw refusal(exchange, reason);
         }
         return next.handle(exchange);
     }

@@ -73,6 +73,12 @@ public final class HandlerChain {
         interceptor.map(HandlerChain::intercepting).ifPresent(filters::add);
         filters.add(new FlowControlFilter(parts.flows()));
         filters.add(new AuthorizationFilter(parts.authorizer()));
+        filters.add(
+                new RecheckFilter(
+                        parts.authenticator(),
+                        parts.authorizer(),
+                        features,
+                        RecheckFilter.SWEEP_PAUSE));
         filters.add(new MemoryFilter());
         return Filter.chain(filters, handler);
     }
@@ -112,11 +118,16 @@ public final class HandlerChain {
     /// The filters that decide about access, for a request that has passed them and is still open.
     /// They throw if the credentials have expired or a permission has been revoked since.
     public static Handler recheck(Handler handler, Parts parts, Features features) {
+        return deciding(handler, authentication(parts), parts.authorizer(), features);
+    }
+
+    static Handler deciding(
+            Handler handler, Filter authentication, Authorizer authorizer, Features features) {
         return Filter.chain(
                 List.of(
-                        authentication(parts),
-                        new ImpersonationFilter(parts.authorizer(), features),
-                        new AuthorizationFilter(parts.authorizer())),
+                        authentication,
+                        new ImpersonationFilter(authorizer, features),
+                        new AuthorizationFilter(authorizer)),
                 handler);
     }
 
