@@ -19,20 +19,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
-/// Which nodes use which objects. It keeps no edges, and finds them for each decision among the
-/// cached or indexed pods of the node.
+/// Which nodes use which objects. It finds the edges for each decision among the cached or indexed
+/// pods of the node.
 ///
 /// Threads: any, but no event loop.
-record NodeGraph(ResourceCatalog catalog) {
+///
+/// @param lastUsers the pod that has last shown a use, because open watches ask again and again
+record NodeGraph(ResourceCatalog catalog, Map<Use, PodVersion> lastUsers) {
     static final String NODES = "nodes";
 
     private static final String PODS = "pods";
     private static final String CLAIMS = "persistentvolumeclaims";
     private static final String VOLUMES = "persistentvolumes";
     private static final ReadVersion CACHED = new ReadVersion.Any();
+    private static final int MAX_LAST_USERS = 32_768;
 
     /// The API groups of the kinds whose objects name their node.
     private static final Map<String, String> ASSIGNED =
@@ -63,6 +67,12 @@ record NodeGraph(ResourceCatalog catalog) {
         }
     }
 
+    record PodVersion(NamespacedName name, long resourceVersion) {}
+
+    NodeGraph(ResourceCatalog catalog) {
+        this(catalog, new ConcurrentHashMap<>());
+    }
+
     /// Whether the node uses the object, directly or through a claim.
     ///
     /// @throws ApiException if that can't be told now
@@ -82,9 +92,7 @@ record NodeGraph(ResourceCatalog catalog) {
         }
         var unreadable = new AtomicBoolean();
         boolean used =
-                (!object.namespace().isEmpty()
-                                && namedByPods(node, object.namespace(), unreadable)
-                                        .anyMatch(object::equals))
+                (!object.namespace().isEmpty() && isNamedByPod(node, object, unreadable))
                         || (object.resource().equals("secrets")
                                 && isSecretOfVolume(node, object, unreadable));
         if (!used && unreadable.get()) {
@@ -93,8 +101,35 @@ record NodeGraph(ResourceCatalog catalog) {
         return used;
     }
 
+    /// Parses no pod while the one that has last named the object is unchanged.
+    private boolean isNamedByPod(String node, Vertex object, AtomicBoolean unreadable) {
+        var use = new Use(Vertex.node(node), Set.of(object));
+        Optional<PodVersion> user =
+                Optional.ofNullable(lastUsers.remove(use)).filter(this::isCurrent);
+        if (user.isEmpty()) {
+            user =
+                    pods(node, object.namespace(), unreadable)
+                            .filter(pod -> named(pod).anyMatch(object::equals))
+                            .findFirst()
+                            .map(pod -> new PodVersion(pod.name(), pod.resourceVersion()));
+        }
+        if (lastUsers.size() >= MAX_LAST_USERS) {
+            lastUsers.clear();
+        }
+        user.ifPresent(pod -> lastUsers.put(use, pod));
+        return user.isPresent();
+    }
+
+    private boolean isCurrent(PodVersion pod) {
+        return store("", PODS)
+                .flatMap(each -> each.get(pod.name(), CACHED))
+                .filter(found -> found.resourceVersion() == pod.resourceVersion())
+                .isPresent();
+    }
+
     private boolean isSecretOfVolume(String node, Vertex secret, AtomicBoolean unreadable) {
-        return namedByPods(node, "", unreadable)
+        return pods(node, "", unreadable)
+                .flatMap(NodeGraph::named)
                 .filter(each -> each.resource().equals(CLAIMS))
                 .distinct()
                 .map(claim -> ObjectReference.claim(claim.namespace(), claim.name()))
@@ -105,13 +140,16 @@ record NodeGraph(ResourceCatalog catalog) {
     }
 
     /// @param namespace empty for all
-    private Stream<Vertex> namedByPods(String node, String namespace, AtomicBoolean unreadable) {
+    private Stream<ApiObject> pods(String node, String namespace, AtomicBoolean unreadable) {
         var onNode = new FieldSelector(List.of(new FieldRequirement("spec.nodeName", true, node)));
         var pods =
                 new SelectionPredicate(
                         namespace, Optional.empty(), LabelSelector.EVERYTHING, onNode);
-        return list(PODS, pods, unreadable)
-                .flatMap(pod -> NodeEdges.ofPod(pod.name().namespace(), pod.view()).stream())
+        return list(PODS, pods, unreadable);
+    }
+
+    private static Stream<Vertex> named(ApiObject pod) {
+        return NodeEdges.ofPod(pod.name().namespace(), pod.view()).stream()
                 .flatMap(use -> use.named().stream());
     }
 

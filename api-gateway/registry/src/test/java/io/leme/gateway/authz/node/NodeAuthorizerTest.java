@@ -201,6 +201,20 @@ class NodeAuthorizerTest extends EngineFixture {
     }
 
     @Test
+    void aPodThatIsMadeAgainOnAnotherNodeGrantsNothing() {
+        authorizer.follow(catalog);
+        create(pods, pod("a", "n1", "shared"));
+        eventually(() -> may("get secrets default/shared"));
+
+        delete("a");
+        create(pods, pod("a", "n2", "shared"));
+        create(pods, pod("b", "n1", "other"));
+        eventually(() -> may("get pods default/b"));
+
+        assertThat(may("get secrets default/shared")).isFalse();
+    }
+
+    @Test
     void aLackOfMemoryIsNoRefusalAndADecisionKeepsNone() {
         authorizer.follow(catalog);
         create(pods, pod("a", "n1", "shared"));
