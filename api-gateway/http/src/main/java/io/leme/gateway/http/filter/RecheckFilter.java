@@ -62,7 +62,7 @@ final class RecheckFilter implements Filter {
             Features features,
             Duration sweepPause) {
         this.authenticator = authenticator;
-        this.authorizer = new FailingAuthorizer(authorizer);
+        this.authorizer = authorizer;
         this.features = features;
         this.sweepPause = sweepPause;
     }
@@ -81,10 +81,8 @@ final class RecheckFilter implements Filter {
         return ReplyEnd.before(reply, () -> open.remove(exchange));
     }
 
-    /// Verifies each credential once, because a client has many watches.
     boolean sweep() {
-        Map<Credentials, AuthenticationResult> verified = new HashMap<>();
-        Handler filters = filters(each -> verified.computeIfAbsent(each, this::authenticate));
+        Handler filters = filters();
         var slice = new TimeSlice();
         for (Exchange exchange : List.copyOf(open.keySet())) {
             slice.check();
@@ -104,7 +102,7 @@ final class RecheckFilter implements Filter {
     private boolean review(Exchange exchange) throws InterruptedException {
         if (open.containsKey(exchange)) {
             try {
-                check(exchange, filters(this::authenticate));
+                check(exchange, filters());
             } catch (ApiException _) {
                 // The request goes on, and the next sweep brings it back.
             }
@@ -131,9 +129,12 @@ final class RecheckFilter implements Filter {
         }
     }
 
-    /// A shell or a tunnel keeps its caller, because it can't be resumed with the next token.
-    private Handler filters(Authenticator callers) {
-        var authentication = new AuthenticationFilter(callers);
+    /// Filters for one thread, which ask each question once. A shell or a tunnel keeps its caller,
+    /// because it can't be resumed with the next token.
+    private Handler filters() {
+        Map<Credentials, AuthenticationResult> callers = new HashMap<>();
+        var authentication =
+                new AuthenticationFilter(each -> callers.computeIfAbsent(each, this::authenticate));
         return HandlerChain.deciding(
                 _ -> Reply.text(Reply.OK, ""),
                 (again, next) ->
@@ -142,7 +143,7 @@ final class RecheckFilter implements Filter {
                                         && !info.subresource().equals("log")
                                 ? next.handle(again)
                                 : authentication.handle(again, next),
-                authorizer,
+                new SweepDecisions(authorizer, new HashMap<>()),
                 features);
     }
 
@@ -156,10 +157,12 @@ final class RecheckFilter implements Filter {
     }
 
     /// Throws if a webhook fails, which would otherwise be a 403 for an impersonation.
-    private record FailingAuthorizer(Authorizer others) implements Authorizer {
+    private record SweepDecisions(Authorizer others, Map<List<?>, Decision> known)
+            implements Authorizer {
         @Override
         public Decision decide(User user, Action action) {
-            Decision decision = others.decide(user, action);
+            Decision decision =
+                    known.computeIfAbsent(List.of(user, action), _ -> others.decide(user, action));
             if (decision instanceof Decision.Failed) {
                 throw ApiErrors.retryLater(decision.reason());
             }

@@ -151,15 +151,18 @@ class RecheckFilterTest {
     }
 
     @Test
-    void aSweepVerifiesACredentialOnce() {
+    void aSweepAsksEachQuestionOnce() {
         for (int i = 0; i < 100; i++) {
             open(WATCH, Map.of());
         }
         authentications.set(0);
+        var questions = new AtomicInteger();
+        decisions = _ -> new Decision.Allowed("question " + questions.incrementAndGet());
 
         filter.sweep();
 
         assertThat(authentications).hasValue(1);
+        assertThat(questions).hasValue(1);
     }
 
     @Test
