@@ -7,6 +7,7 @@ import io.leme.launcher.flag.MachineSettings;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.machinery.meta.KubernetesTime;
 import io.leme.simulation.config.SimulationSettings;
+import java.io.Console;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -76,8 +77,11 @@ final class UpBanner {
         if (!settings.gateway().serving().browsers().console()) {
             return "";
         }
+        Console console = System.console();
         boolean isPrivate =
-                gateway.address().getAddress().isLoopbackAddress() && System.console() != null;
+                gateway.address().getAddress().isLoopbackAddress()
+                        && console != null
+                        && console.isTerminal();
         return "\n  console         "
                 + endpoints.gateway()
                 + (isPrivate

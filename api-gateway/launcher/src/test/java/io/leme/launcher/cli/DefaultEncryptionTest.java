@@ -46,8 +46,10 @@ class DefaultEncryptionTest {
 
     private static void write(TestMachine machine, String path, String name, String text)
             throws Exception {
-        String body = "{\"metadata\":{\"name\":\"%s\",\"annotations\":{\"a\":\"%s\"}}}";
-        machine.send("POST", path, body.formatted(name, text));
+        String body =
+                "{\"metadata\":{\"name\":\"%s\",\"annotations\":{\"a\":\"%s\"}}}"
+                        .formatted(name, text);
+        machine.send("POST", path, body);
     }
 
     private static void writeKeptAndDeleted(TestMachine machine, String path) throws Exception {
@@ -83,9 +85,11 @@ class DefaultEncryptionTest {
     private String configuration(String rules) throws Exception {
         String text =
                 "{apiVersion: apiserver.config.k8s.io/v1, kind: EncryptionConfiguration,"
-                        + " resources: [%s]}";
+                        + " resources: ["
+                        + rules
+                        + "]}";
         return "--encryption-provider-config="
-                + Files.writeString(folder.resolve("own.yaml"), text.formatted(rules));
+                + Files.writeString(folder.resolve("own.yaml"), text);
     }
 
     private static String rule(String resource, String providers) {

@@ -2,7 +2,6 @@ package io.leme.store.apply;
 
 import io.leme.store.base.Bytes;
 import io.leme.store.consensus.Lineage;
-import io.leme.store.consensus.LogPosition;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Batch;
 import io.leme.store.storage.Reader;
@@ -21,8 +20,7 @@ public record Ancestry(Lineage lineage, Lineage parent, long revision) {
     public static Ancestry of(Reader rows) {
         var position = StatePosition.read(rows);
         return new Ancestry(
-                LineageRow.read(rows)
-                        .at(new LogPosition(position.appliedTerm(), position.appliedIndex())),
+                LineageRow.read(rows).at(LineageRow.end(position)),
                 Optional.ofNullable(rows.get(Table.META, PARENT))
                         .flatMap(Lineage::decode)
                         .orElse(Lineage.NONE),

@@ -276,7 +276,7 @@ public final class Applier
 
     @Override
     public LogPosition applied() {
-        return logPosition(position);
+        return LineageRow.end(position);
     }
 
     @Override
@@ -496,9 +496,5 @@ public final class Applier
             publisher.close();
         }
         backend.close();
-    }
-
-    private static LogPosition logPosition(StatePosition position) {
-        return new LogPosition(position.appliedTerm(), position.appliedIndex());
     }
 }

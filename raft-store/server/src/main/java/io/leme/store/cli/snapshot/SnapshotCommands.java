@@ -142,7 +142,7 @@ public final class SnapshotCommands {
                                             "promotes");
             boolean twoWriters = line.isOn("--allow-two-writers");
             boolean promoted =
-                    line.isOn("--force") && bump.isEmpty()
+                    (line.isOn("--force") && bump.isEmpty())
                             ? command.force(System.currentTimeMillis(), twoWriters, asked)
                             : command.promote(bump.orElse(0), twoWriters, asked);
             return promoted || dryRun ? 0 : 1;
