@@ -217,6 +217,23 @@ final class RequestTest {
     }
 
     @Test
+    void aDefragmentationOutlastsTheRequestTimeout() {
+        first.faults().neverRespond(true);
+        second.faults().neverRespond(true);
+        try (LemeClient impatient = builder().requestTimeout(SHORT).build()) {
+            var member = impatient.maintenance().endpoints().get(0);
+            var defragmented = impatient.cluster().defragmentAsync(member);
+
+            for (int i = 0; i < 2; i++) {
+                assertThat(failureOf(() -> impatient.kv().get(A)).code())
+                        .isEqualTo(ErrorCode.DEADLINE_EXCEEDED);
+            }
+
+            assertThat(defragmented).isNotDone();
+        }
+    }
+
+    @Test
     void aWriteThatReachedNoMemberIsReportedAsNotApplied() throws InterruptedException {
         first.kill();
         second.kill();

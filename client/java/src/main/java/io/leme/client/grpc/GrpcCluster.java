@@ -19,6 +19,7 @@ import io.leme.wire.rpc.MemberPromoteRequest;
 import io.leme.wire.rpc.MemberRemoveRequest;
 import io.leme.wire.rpc.MemberUpdateRequest;
 import io.leme.wire.rpc.MoveLeaderRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionException;
 /// Implements [Cluster] on etcd's Cluster and Maintenance services.
 public record GrpcCluster(UnaryCalls calls) implements Cluster {
     private static final String NOT_LEADER = "etcdserver: not leader";
+    private static final Duration DEFRAGMENT_TIMEOUT = Duration.ofDays(1);
 
     @Override
     public CompletableFuture<Member> addAsync(List<String> peerUrls, boolean learner) {
@@ -119,6 +121,7 @@ public record GrpcCluster(UnaryCalls calls) implements Cluster {
                 calls.context().pool().member(endpoint),
                 MaintenanceGrpc.getDefragmentMethod(),
                 DefragmentRequest.getDefaultInstance(),
-                UnaryCalls::discard);
+                UnaryCalls::discard,
+                DEFRAGMENT_TIMEOUT);
     }
 }

@@ -30,7 +30,8 @@ public interface Cluster {
     /// Ends an alarm.
     CompletableFuture<Void> disarmAsync(Alarm alarm);
 
-    /// Gives unused space of one member back to its disk. etcd serves nothing meanwhile.
+    /// Gives unused space of one member back to its disk. etcd serves nothing meanwhile. Waits for
+    /// up to a day, whatever the request timeout, because all data is rewritten.
     ///
     /// @param endpoint one of [Maintenance#endpoints]
     CompletableFuture<Void> defragmentAsync(Endpoint endpoint);

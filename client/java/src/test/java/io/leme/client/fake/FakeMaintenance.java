@@ -1,6 +1,8 @@
 package io.leme.client.fake;
 
 import io.grpc.stub.StreamObserver;
+import io.leme.wire.rpc.DefragmentRequest;
+import io.leme.wire.rpc.DefragmentResponse;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.StatusRequest;
 import io.leme.wire.rpc.StatusResponse;
@@ -13,6 +15,13 @@ final class FakeMaintenance extends MaintenanceGrpc.MaintenanceImplBase {
     FakeMaintenance(FakeStore store, Faults faults) {
         this.store = store;
         this.faults = faults;
+    }
+
+    @Override
+    public void defragment(DefragmentRequest request, StreamObserver<DefragmentResponse> client) {
+        if (faults.accept(client)) {
+            faults.answer(client, DefragmentResponse.getDefaultInstance());
+        }
     }
 
     @Override

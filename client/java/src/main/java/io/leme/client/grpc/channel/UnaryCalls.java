@@ -77,8 +77,19 @@ public final class UnaryCalls {
             MethodDescriptor<ReqT, RespT> method,
             ReqT message,
             Function<RespT, T> decode) {
+        return callMember(member, method, message, decode, requestTimeout);
+    }
+
+    /// The same, with another timeout than that of requests.
+    public <ReqT, RespT, T> CompletableFuture<T> callMember(
+            EndpointChannel member,
+            MethodDescriptor<ReqT, RespT> method,
+            ReqT message,
+            Function<RespT, T> decode,
+            Duration timeout) {
         return start(
-                new UnaryRequest<>(this, method, message, CallKind.READ, decode).forMember(member));
+                new UnaryRequest<>(this, method, message, CallKind.READ, decode, timeout)
+                        .forMember(member));
     }
 
     private <ReqT, RespT, T> CompletableFuture<T> start(UnaryRequest<ReqT, RespT, T> request) {

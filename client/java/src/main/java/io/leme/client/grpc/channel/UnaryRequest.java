@@ -15,6 +15,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -56,13 +57,23 @@ final class UnaryRequest<ReqT, RespT, T> {
             ReqT message,
             CallKind kind,
             Function<RespT, T> decode) {
+        this(calls, method, message, kind, decode, calls.requestTimeout());
+    }
+
+    UnaryRequest(
+            UnaryCalls calls,
+            MethodDescriptor<ReqT, RespT> method,
+            ReqT message,
+            CallKind kind,
+            Function<RespT, T> decode,
+            Duration timeout) {
         this.calls = calls;
         this.method = method;
         this.message = message;
         this.kind = kind;
         this.decode = decode;
         this.backoff = calls.context().newBackoff();
-        this.deadlineNanos = calls.context().now() + calls.requestTimeout().toNanos();
+        this.deadlineNanos = calls.context().now() + timeout.toNanos();
         this.result = new ResultFuture<>(calls.context(), kind, deadlineNanos);
         this.member = calls.context().pool().first();
     }
