@@ -42,6 +42,9 @@ final class PlaintextRemoval implements AutoCloseable {
     /// Tells the machines that come later that their files hold compacted plaintext.
     private static final String FOUND = "leme/cluster/plaintext-found";
 
+    private static final int MAX_ROUNDS_BETWEEN_ATTEMPTS = 256;
+
+    private final RoundBackoff attempts = new RoundBackoff(MAX_ROUNDS_BETWEEN_ATTEMPTS);
     private final MachineContext context;
     private final ClusterStore store;
     private final Supplier<Map<String, GroupResource>> resources;
@@ -71,7 +74,8 @@ final class PlaintextRemoval implements AutoCloseable {
                     new Finding(
                             Kind.ENCRYPTION_KEYS,
                             "The store still has objects from before encryption in clear.",
-                            "Wait until they are removed. That needs all members of this machine."));
+                            "Wait until they are removed. That needs the provider identity, all"
+                                    + " members of this machine, and room to defragment."));
         }
         if (loaded().filter(keys -> keys.encrypts(EncryptionConfig.KEYS)).isPresent()) {
             found.add(
@@ -107,6 +111,10 @@ final class PlaintextRemoval implements AutoCloseable {
                                 each.clusterId == now.clusterId && each.keys.encryptsAllOf(keys))
                         .isEmpty();
         if ((isNew || again) && !keys.fingerprints().isEmpty()) {
+            // An attempt reads all objects, and may rewrite all files.
+            if (!again && !attempts.isDue()) {
+                return;
+            }
             remove(keys, prefixes);
             if (removing
                     || (isNew && (before.isPresent() || store.text(FOUND, false).isPresent()))) {
@@ -116,6 +124,7 @@ final class PlaintextRemoval implements AutoCloseable {
         if (!before.equals(Optional.of(now))) {
             context.files().write(FILE, now);
         }
+        attempts.reset();
         removing = false;
         checked = loaded;
     }
@@ -127,7 +136,7 @@ final class PlaintextRemoval implements AutoCloseable {
                         each -> !each.encryption().keys().encryptsAllOf(keys) && each.isRunning());
     }
 
-    private void remove(LoadedKeys keys, Map<String, GroupResource> prefixes) {
+    private void remove(LoadedKeys keys, Map<String, GroupResource> prefixes) throws IOException {
         Encryption encryption = context.encryption().get().orElseThrow();
         long last = 0;
         for (Map.Entry<String, GroupResource> each : prefixes.entrySet()) {
@@ -151,25 +160,27 @@ final class PlaintextRemoval implements AutoCloseable {
         }
     }
 
-    private void rewrite(String prefix, ValueTransformer transformer) {
+    private void rewrite(String prefix, ValueTransformer transformer) throws IOException {
         List<KeyValue> page = store.page(prefix, "");
         while (!page.isEmpty()) {
-            page.stream()
-                    .filter(PlaintextRemoval::isInClear)
-                    .forEach(each -> rewrite(each, transformer));
+            for (KeyValue object : page) {
+                if (isInClear(object)) {
+                    rewrite(object, transformer);
+                }
+            }
             page = store.page(prefix, page.getLast().key().toUtf8());
         }
     }
 
-    /// Without the provider `identity` a value in clear is not trusted, so it is not encrypted.
-    private void rewrite(KeyValue object, ValueTransformer transformer) {
+    /// Without the provider `identity` a value in clear is not trusted, so the removal fails.
+    private void rewrite(KeyValue object, ValueTransformer transformer) throws IOException {
+        removing = true;
         String key = object.key().toUtf8();
         try {
             byte[] plain = transformer.fromStorage(key, object.value().array()).value();
-            removing = true;
             var _ = store.replace(object, transformer.toStorage(key, plain));
         } catch (IOException refused) {
-            LOG.warn("{} stays in clear: {}", key, refused.getMessage());
+            throw new IOException(key + " stays in clear: " + refused.getMessage(), refused);
         }
     }
 
