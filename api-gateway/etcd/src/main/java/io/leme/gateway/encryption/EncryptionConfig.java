@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.leme.common.digest.Digests;
 import io.leme.gateway.encryption.kms.KmsEndpoint;
 import io.leme.machinery.meta.GroupResource;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
@@ -64,9 +67,20 @@ public record EncryptionConfig(List<Rule> rules, String hash) {
 
         @SuppressWarnings("ArrayRecordComponent") // Neither compared nor printed.
         record Key(KeyAlgorithm algorithm, String name, byte[] secret) implements Entry {
-            /// Whether a stored value names this key.
-            public boolean isNamedBy(byte[] stored) {
-                return ProviderChain.startsWith(stored, Provider.prefixOf(this).getBytes(UTF_8));
+            /// Whether this key decrypts a stored value. Its name does not tell, because many are
+            /// called `key1`.
+            public boolean opens(String storageKey, byte[] stored) {
+                byte[] prefix = Provider.prefixOf(this).getBytes(UTF_8);
+                if (!ProviderChain.startsWith(stored, prefix)) {
+                    return false;
+                }
+                try {
+                    byte[] rest = Arrays.copyOfRange(stored, prefix.length, stored.length);
+                    var _ = algorithm.cipher(secret, new SecureRandom()).decrypt(storageKey, rest);
+                    return true;
+                } catch (IOException _) {
+                    return false;
+                }
             }
         }
 

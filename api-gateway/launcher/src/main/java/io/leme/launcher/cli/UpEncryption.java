@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.client.kv.ByteSequence;
+import io.leme.client.kv.KeyValue;
 import io.leme.common.file.DurableFiles;
 import io.leme.gateway.config.EncryptionSettings;
 import io.leme.gateway.encryption.EncryptionConfig;
@@ -20,8 +21,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /// The steps of a start that concern encryption at rest.
 final class UpEncryption {
@@ -83,40 +82,47 @@ final class UpEncryption {
                 || Files.exists(settings.data().backupMarker())) {
             return;
         }
+        List<KeyValue> secrets =
+                store.page(settings.gateway().store().prefix() + "/secrets/", "").stream()
+                        .filter(secret -> EncryptionConfig.isEncrypted(secret.value().array()))
+                        .toList();
         Path file = settings.data().encryption();
-        Predicate<byte[]> unreadable;
-        String remedy;
-        if (settings.encryption().generated() && Files.notExists(file)) {
-            unreadable = EncryptionConfig::isEncrypted;
-            remedy =
-                    "%s is missing. Put it back, or give --encryption-provider-config"
-                            .formatted(file);
-        } else if (!settings.encryption().generated() && Files.exists(file)) {
-            List<String> loaded = keys(settings.encryption()).map(Entry::fingerprint).toList();
-            List<Entry.Key> lacking =
-                    keys(EncryptionSettings.generated(file))
-                            .filter(key -> !loaded.contains(key.fingerprint()))
-                            .toList();
-            unreadable = value -> lacking.stream().anyMatch(key -> key.isNamedBy(value));
-            remedy =
-                    "--encryption-provider-config lacks their key. Add the providers of %s to it"
-                            .formatted(file);
-        } else {
-            return;
-        }
-        if (store.page(settings.gateway().store().prefix() + "/secrets/", "").stream()
-                .anyMatch(secret -> unreadable.test(secret.value().array()))) {
-            throw new StartupException(
-                    "the Secrets in the store are encrypted, and "
-                            + remedy
-                            + ". With --accept-older-keys it serves, but they are unreadable");
+        List<Entry> loaded = providers(settings.encryption());
+        if (!settings.encryption().generated()) {
+            List<String> known = loaded.stream().map(Entry::fingerprint).toList();
+            if (providers(EncryptionSettings.generated(file)).stream()
+                    .anyMatch(each ->
+                            !known.contains(each.fingerprint()) && opensAny(each, secrets))) {
+                throw unreadable(
+                        "--encryption-provider-config lacks their key. Add the providers of %s to it"
+                                .formatted(file));
+            }
+        } else if (!secrets.isEmpty()
+                && loaded.stream()
+                        .noneMatch(each -> each instanceof Entry.Kms || opensAny(each, secrets))) {
+            throw unreadable(
+                    file
+                            + (Files.exists(file) ? " has other keys" : " is missing")
+                            + ". Put theirs there, or give --encryption-provider-config");
         }
     }
 
-    private static Stream<Entry.Key> keys(EncryptionSettings settings) {
+    private static List<Entry> providers(EncryptionSettings settings) {
         return EncryptionFile.read(settings).rules().stream()
                 .flatMap(rule -> rule.providers().stream())
-                .filter(Entry.Key.class::isInstance)
-                .map(Entry.Key.class::cast);
+                .toList();
+    }
+
+    private static boolean opensAny(Entry provider, List<KeyValue> values) {
+        return provider instanceof Entry.Key key
+                && values.stream()
+                        .anyMatch(each -> key.opens(each.key().toUtf8(), each.value().array()));
+    }
+
+    private static StartupException unreadable(String remedy) {
+        return new StartupException(
+                "the Secrets in the store are encrypted, and "
+                        + remedy
+                        + ". With --accept-older-keys it serves, but they are unreadable");
     }
 }

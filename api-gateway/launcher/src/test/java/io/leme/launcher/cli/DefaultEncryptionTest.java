@@ -4,6 +4,7 @@ import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.launcher.cli.TestMachine.SECRETS;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,11 +12,13 @@ import io.leme.client.LemeClient;
 import io.leme.client.history.Locator;
 import io.leme.common.file.DurableFiles;
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.encryption.GeneratedKeyFile;
 import io.leme.store.archive.format.ArchiveKeys;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,6 +161,20 @@ class DefaultEncryptionTest {
     }
 
     @Test
+    void plaintextThatAConfigurationRefusesIsAProblemUntilItIsMendedAndRemoved() throws Exception {
+        TestMachine a = machine("a").found(PLAIN);
+        writeKeptAndDeleted(a, SECRETS);
+        flush(a);
+
+        restart(a, configuration(rule("secrets", OWN_KEY)));
+        assertEventually(
+                () -> assertThat(a.send("GET", "/leme/cluster/status", "")).contains("identity"));
+
+        restart(a, configuration(rule("secrets", OWN_KEY + ", {identity: {}}")));
+        assertEventually(() -> assertThat(tables(a)).doesNotContain(KEPT, DELETED));
+    }
+
+    @Test
     void aNewClusterRefusesToEncryptEverythingUntilKeysAreExempt() throws Exception {
         String everything = rule("*.*", OWN_KEY);
         TestMachine a = machine("a");
@@ -205,7 +222,22 @@ class DefaultEncryptionTest {
         assertThatThrownBy(() -> restart(a, "--encrypt-secrets"))
                 .hasMessageContaining("encryption.yaml is missing");
 
-        Files.move(aside, file);
+        GeneratedKeyFile.createIfAbsent(file);
+        assertThatThrownBy(() -> restart(a)).hasMessageContaining("encryption.yaml has other keys");
+
+        Files.move(aside, file, REPLACE_EXISTING);
         assertThat(restart(a).send("GET", SECRETS + "/kept", "")).contains(KEPT);
+    }
+
+    @Test
+    void anUnusedGeneratedKeyWithTheNameOfOnesOwnPreventsNoStart() throws Exception {
+        String own = configuration(rule("secrets", OWN_KEY));
+        TestMachine a = machine("a").found(own);
+        write(a, SECRETS, "kept", KEPT);
+        GeneratedKeyFile.write(
+                a.data.resolve("pki/encryption.yaml"),
+                GeneratedKeyFile.text(List.of(GeneratedKeyFile.newKey("own", new SecureRandom()))));
+
+        assertThat(restart(a, own).send("GET", SECRETS + "/kept", "")).contains(KEPT);
     }
 }

@@ -288,7 +288,7 @@ public final class Applier
 
     @Override
     public LogPosition durable() {
-        return logPosition(StatePosition.of(backend.durable(Table.META, StatePosition.KEY)));
+        return LineageRow.end(StatePosition.of(backend.durable(Table.META, StatePosition.KEY)));
     }
 
     @Override
@@ -305,7 +305,7 @@ public final class Applier
     @Override
     public LogPosition checkpoint(Path target, Runnable progress) {
         checkpointUnverified(target);
-        return logPosition(StateDamage.verifyCopy(target, backend, backends, progress));
+        return LineageRow.end(StateDamage.verifyCopy(target, backend, backends, progress));
     }
 
     /// Writes a checkpoint without reading its tables, for a caller that only returns to it.

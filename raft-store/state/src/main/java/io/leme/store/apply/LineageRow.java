@@ -38,4 +38,9 @@ final class LineageRow {
         after.ifPresent(lineage -> batch.put(Table.META, KEY, lineage.encode()));
         return after.isPresent();
     }
+
+    /// The last entry that a state has applied, at which its lineage ends.
+    static LogPosition end(StatePosition position) {
+        return new LogPosition(position.appliedTerm(), position.appliedIndex());
+    }
 }
