@@ -47,11 +47,13 @@ final class UpEncryption {
         }
     }
 
-    /// The directory may be a disk that is mounted for the store.
+    /// The directory may be a disk that is mounted for the store, with hidden files such as
+    /// `.keep`.
     private static boolean isEmpty(Path directory) throws IOException {
         return Files.notExists(directory)
                 || DurableFiles.children(directory).stream()
-                        .allMatch(each -> each.endsWith("lost+found"));
+                        .map(each -> String.valueOf(each.getFileName()))
+                        .allMatch(name -> name.equals("lost+found") || name.startsWith("."));
     }
 
     /// An encrypted archive has the generated key of its Secrets.

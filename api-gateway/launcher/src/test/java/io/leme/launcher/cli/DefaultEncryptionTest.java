@@ -114,6 +114,16 @@ class DefaultEncryptionTest {
     }
 
     @Test
+    void aNewClusterOnADiskWithHiddenFilesGetsAKey() throws Exception {
+        TestMachine a = machine("a");
+        Files.createDirectories(a.data.resolve("store/.snapshot"));
+
+        a.found();
+
+        assertThat(a.data.resolve("pki/encryption.yaml")).exists();
+    }
+
+    @Test
     void aClusterWithoutAKeyGetsNoneUntilItIsAskedAndThenKeepsNothingInClear() throws Exception {
         TestMachine a = machine("a").found(PLAIN);
         restart(a);
