@@ -114,7 +114,7 @@ public record UpCommand(
                 closer.close();
                 return false;
             }
-            UpEncryption.requireKeys(settings, machine.store());
+            UpEncryption.requireKeys(settings, machine.store(), peers.isEmpty());
             // Requests use the routes until the gateway is closed.
             Closer afterGateway = closer.add(new Closer());
             progress.stage("starting the gateway");

@@ -15,6 +15,8 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.ClusterStore;
+import io.leme.launcher.machine.MachineFiles;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.store.archive.format.ArchiveKeys;
 import io.leme.store.archive.format.BackupFile;
 import java.io.IOException;
@@ -77,7 +79,10 @@ final class UpEncryption {
 
     /// Refuses to serve Secrets without the generated key that they need. A copy of another cluster
     /// is served all the same, because its other objects are of use.
-    static void requireKeys(UpSettings settings, ClusterStore store) throws IOException {
+    ///
+    /// @param isAlone whether no other machine has to have the same keys
+    static void requireKeys(UpSettings settings, ClusterStore store, boolean isAlone)
+            throws IOException {
         takeKeyOfArchive(settings, store);
         if (settings.machine().acceptsOlderKeys()
                 || settings.follows()
@@ -106,6 +111,11 @@ final class UpEncryption {
                     file
                             + (Files.exists(file) ? " has other keys" : " is missing")
                             + ". Put theirs there, or give --encryption-provider-config");
+        } else if (isAlone
+                && new MachineFiles(settings.data())
+                        .hasEncrypted(new GroupResource("", "secrets"))) {
+            // No Secret needs a key that is lost, and the next one must not be stored in clear.
+            GeneratedKeyFile.createIfAbsent(file);
         }
     }
 

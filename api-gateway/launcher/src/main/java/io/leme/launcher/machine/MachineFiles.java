@@ -6,6 +6,7 @@ import io.leme.common.digest.Digests;
 import io.leme.common.file.DurableFiles;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.pki.ClusterKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,6 +150,13 @@ public record MachineFiles(UpDataDirectory data) {
 
     void save(MachineKey key) throws IOException {
         write(KEY, key);
+    }
+
+    /// Whether this machine has last served with keys that encrypt a resource.
+    public boolean hasEncrypted(GroupResource resource) throws IOException {
+        return read(PlaintextRemoval.FILE, PlaintextRemoval.Done.class)
+                .filter(done -> done.keys().encrypts(resource))
+                .isPresent();
     }
 
     /// Whether a join has begun, and the cluster may know of it.

@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
 /// Threads: any.
 final class PlaintextRemoval implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PlaintextRemoval.class);
-    private static final String FILE = "encrypted.json";
+    static final String FILE = "encrypted.json";
 
     /// Tells the machines that come later that their files hold compacted plaintext.
     private static final String FOUND = "leme/cluster/plaintext-found";

@@ -221,6 +221,19 @@ class DefaultEncryptionTest {
     }
 
     @Test
+    void aLostKeyThatNoSecretNeedsIsReplaced() throws Exception {
+        TestMachine a = machine("a").found();
+        assertEventually(() -> assertThat(a.data.resolve("cluster/encrypted.json")).exists());
+        a.close();
+        Files.delete(a.data.resolve("pki/encryption.yaml"));
+
+        write(restart(a), SECRETS, "kept", KEPT);
+
+        flush(a);
+        assertThat(tables(a)).contains("k8s:enc:secretbox").doesNotContain(KEPT);
+    }
+
+    @Test
     void secretsAreNotServedWithoutTheirGeneratedKey() throws Exception {
         TestMachine a = machine("a").found();
         write(a, SECRETS, "kept", KEPT);
