@@ -229,8 +229,10 @@ class DefaultEncryptionTest {
 
         write(restart(a), SECRETS, "kept", KEPT);
 
-        flush(a);
-        assertThat(tables(a)).contains("k8s:enc:secretbox").doesNotContain(KEPT);
+        try (LemeClient store = a.store("admin")) {
+            var stored = store.kv().get(utf8("/registry/secrets/default/kept")).first();
+            assertThat(stored.orElseThrow().value().toUtf8()).startsWith("k8s:enc:secretbox:");
+        }
     }
 
     @Test

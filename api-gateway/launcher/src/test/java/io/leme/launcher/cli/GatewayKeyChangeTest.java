@@ -2,6 +2,7 @@ package io.leme.launcher.cli;
 
 import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -73,11 +75,13 @@ class GatewayKeyChangeTest {
             assertEventually(Promised.RELOAD, () -> assertPublished(newClient, 1));
             assertThat(isAccepted(newClient, oldToken)).isFalse();
             assertThat(isAccepted(newClient, newToken)).isTrue();
+            // It loses its connection, and does not trust the certificate of the next one.
             assertEventually(
                     Promised.RELOAD,
                     () ->
-                            assertThat(send(oldClient, ACCOUNTS, "").path("code").asInt())
-                                    .isEqualTo(401));
+                            assertThatThrownBy(() -> oldClient.get(ACCOUNTS))
+                                    .isInstanceOf(SSLHandshakeException.class));
+            assertThat(statusWithOldCertificate(gateway.url())).isEqualTo(401);
             double end =
                     (double) server.read().certificate().getNotAfter().toInstant().getEpochSecond();
             assertThat(newClient.send("GET", "/metrics", "", "Accept", "*/*").body())
@@ -85,6 +89,18 @@ class GatewayKeyChangeTest {
                             "leme_certificate_expiry_timestamp_seconds{file=\"%s\"} %s"
                                     .formatted(folder.resolve("pki/server.crt"), end))
                     .doesNotContain("service-accounts.crt");
+        }
+    }
+
+    private int statusWithOldCertificate(String url) throws Exception {
+        var admin =
+                new IdentityFiles(folder.resolve("pki/admin.crt"), folder.resolve("pki/admin.key"));
+        SSLContext tls =
+                ClientTls.trusting(
+                        PemFiles.certificates(folder.resolve("next/ca.crt")),
+                        Optional.of(admin.read()));
+        try (var client = new RawClient(url, HttpClient.newBuilder().sslContext(tls).build())) {
+            return client.get(ACCOUNTS).statusCode();
         }
     }
 

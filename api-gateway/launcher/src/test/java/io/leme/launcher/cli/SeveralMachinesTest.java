@@ -129,8 +129,10 @@ class SeveralMachinesTest {
 
         a.close();
         b.close();
+        Path key = Files.move(b.data.resolve("pki/encryption.yaml"), folder.resolve("key"));
         assertThatThrownBy(() -> b.start("--force-new-cluster --encrypt-secrets"))
                 .hasMessageContaining("encryption.yaml is missing");
+        Files.move(key, b.data.resolve("pki/encryption.yaml"));
         b.start("--force-new-cluster").send("GET", SECRETS + "/alone", "");
         machine("c").join(b.invite(), "--name=leme").writeSecret("regrown");
         b.close();
