@@ -153,13 +153,14 @@ class GatewayTest {
     private record Reply(int status, String origins, String body) {}
 
     @Test
-    void pagesOfAnyOriginMaySpeakToIt() throws Exception {
+    void unlikeEtcdItAdmitsNoPagesOfOtherOrigins() throws Exception {
         for (String method : List.of("OPTIONS", "GET", "POST")) {
             for (String path : List.of("/v3/kv/put", "/version")) {
                 Reply etcd = send(pair.etcd(), method, path, "");
                 Reply leme = send(pair.leme(), method, path, "");
 
-                assertThat(leme.origins).as(method + path).isEqualTo(etcd.origins).contains("*");
+                assertThat(etcd.origins).as(method + path).contains("*");
+                assertThat(leme.origins).as(method + path).matches("(null)+");
                 if (method.equals("OPTIONS")) {
                     assertThat(leme.status).isEqualTo(etcd.status);
                 }
