@@ -21,7 +21,7 @@ public final class GeneratedKeyFile {
     /// @throws java.io.UncheckedIOException if it can't be written
     public static void createIfAbsent(Path file) {
         if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            write(file, text(List.of(newKey(new SecureRandom()), new Entry.Unencrypted())));
+            write(file, text(List.of(newKey("key1", new SecureRandom()), new Entry.Unencrypted())));
         }
     }
 
@@ -30,11 +30,6 @@ public final class GeneratedKeyFile {
     public static void write(Path file, String text) {
         DurableFiles.writeSecret(file, text);
         DurableFiles.sync(file.toAbsolutePath().resolveSibling("."));
-    }
-
-    /// Its name is random too, so that a value tells which key it needs.
-    public static Entry.Key newKey(SecureRandom random) {
-        return newKey("key-%08x".formatted(random.nextInt()), random);
     }
 
     /// Secretbox, because its key needs no rotation however many values it encrypts.

@@ -122,7 +122,8 @@ final class KeyRotation {
     private void step(SharedEncryption.Installed now, List<Entry> providers) throws IOException {
         switch (now.step()) {
             case DONE -> {
-                providers.add(GeneratedKeyFile.newKey(context.random()));
+                String name = "key-%08x".formatted(context.random().nextInt());
+                providers.add(GeneratedKeyFile.newKey(name, context.random()));
                 publish(providers, Step.NEW_KEY_READS);
             }
             case NEW_KEY_READS -> {

@@ -58,7 +58,7 @@ class EncryptionAtRestTest {
         assertThat(gateway.send("PATCH", SECRETS + "/a", "{\"immutable\": true}").statusCode())
                 .isEqualTo(200);
         assertThat(gateway.get(SECRETS).body()).contains(base64(PASSWORD));
-        assertThat(stored(store, KEY)).startsWith("k8s:enc:secretbox:v1:key-");
+        assertThat(stored(store, KEY)).startsWith("k8s:enc:secretbox:v1:key1:");
         requireMetrics(gateway);
 
         Path snapshot = folder.resolve("snapshot.db");
