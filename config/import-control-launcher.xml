@@ -74,8 +74,6 @@
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.gateway"/>
     <allow pkg="io.leme.launcher.machine"/>
-    <!-- Tries an archive before the cluster depends on it. -->
-    <allow pkg="io.leme.store.archive"/>
   </subpackage>
 
   <subpackage name="cluster">

@@ -48,7 +48,7 @@ final class FirstStart implements AutoCloseable {
                 empty store for theirs. Do one of these:
                   put it back, or mount its disk
                   restore a backup: leme restore FILE --key-file KEY --data-dir NEW_DIRECTORY
-                  restore a snapshot, with no %3$s left: leme snapshot restore FILE --up-data-dir %1$s
+                  restore a snapshot, without %3$s: leme snapshot restore FILE --up-data-dir %1$s
                   begin empty, with new keys: name another --data-dir, or move %4$s away too\
                 """
                         .formatted(

@@ -43,6 +43,11 @@ final class SettingsTrial implements MachineContext.Checks {
         }
     }
 
+    @Override
+    public void checkArchive(SavedFlags current, SavedFlags next, UpDataDirectory data) {
+        ArchiveCheck.ofChange(current, next, data);
+    }
+
     /// Starts a second store and gateway in memory, on which an administrator writes.
     @Override
     public void tryOut(SavedFlags shared, UpDataDirectory data) {

@@ -78,10 +78,8 @@ final class UpBanner {
             return "";
         }
         Console console = System.console();
-        boolean isPrivate =
-                gateway.address().getAddress().isLoopbackAddress()
-                        && console != null
-                        && console.isTerminal();
+        boolean isTerminal = console != null && console.isTerminal();
+        boolean isPrivate = isTerminal && gateway.address().getAddress().isLoopbackAddress();
         return "\n  console         "
                 + endpoints.gateway()
                 + (isPrivate

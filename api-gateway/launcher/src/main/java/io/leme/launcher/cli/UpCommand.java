@@ -11,7 +11,6 @@ import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.cluster.SimulatedCluster;
 import io.leme.launcher.cluster.SimulationApi;
 import io.leme.launcher.flag.UpSettings;
-import io.leme.launcher.machine.ArchiveCheck;
 import io.leme.launcher.machine.ClusterCatchUp;
 import io.leme.launcher.machine.ClusterRoutes;
 import io.leme.launcher.machine.ClusterStore;

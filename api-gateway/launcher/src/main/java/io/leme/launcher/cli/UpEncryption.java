@@ -101,7 +101,7 @@ final class UpEncryption {
                     .anyMatch(each ->
                             !known.contains(each.fingerprint()) && opensAny(each, secrets))) {
                 throw unreadable(
-                        "--encryption-provider-config lacks their key. Add the providers of %s to it"
+                        "--encryption-provider-config lacks their key. Add the providers of %s"
                                 .formatted(file));
             }
         } else if (!secrets.isEmpty()

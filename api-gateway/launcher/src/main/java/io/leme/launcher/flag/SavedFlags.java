@@ -28,6 +28,9 @@ public record SavedFlags(
         Map<String, List<String>> shared,
         Map<String, String> files) {
 
+    public static final String ARCHIVE_URL = "--archive-url";
+    public static final String ARCHIVE_KEY = "--archive-key-file";
+
     private static final Set<String> IDENTITY =
             Set.of(
                     "--name",
@@ -182,6 +185,19 @@ public record SavedFlags(
         return shared.containsKey(flag)
                 && GoBoolean.parse(shared.get(flag).getLast().toLowerCase(Locale.ROOT))
                         .orElse(false);
+    }
+
+    /// Empty without an archive.
+    public String archiveUrl() {
+        return shared.getOrDefault(ARCHIVE_URL, List.of("")).getLast();
+    }
+
+    public boolean hasPlainArchive() {
+        return !archiveUrl().isEmpty() && !files.containsKey(ARCHIVE_KEY);
+    }
+
+    public boolean hasEncryptedArchive() {
+        return !archiveUrl().isEmpty() && files.containsKey(ARCHIVE_KEY);
     }
 
     /// The contents of [#files], by flag.

@@ -36,7 +36,7 @@ final class ClusterFindings {
     }
 
     private void addBackups(MachineContext context, boolean lacksBackup) {
-        if (ArchiveCheck.isPlain(context.machine().flags())) {
+        if (context.machine().flags().hasPlainArchive()) {
             add(
                     Kind.PLAIN_ARCHIVE,
                     "The archive is not encrypted and lacks the cluster's keys, so it is no"

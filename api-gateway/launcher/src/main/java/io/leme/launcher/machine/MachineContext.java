@@ -48,10 +48,13 @@ public record MachineContext(
     /// A kubeconfig, and the certificate in it.
     public record UserKubeconfig(String text, X509Certificate certificate) {}
 
-    /// Both methods throw a [io.leme.gateway.server.StartupException] with what is wrong.
+    /// All methods throw a [io.leme.gateway.server.StartupException] with what is wrong.
     public interface Checks {
         /// Reads the files that settings name, and the flags of the store.
         void check(UpSettings settings);
+
+        /// Shows that the archive of the next settings could restore the cluster.
+        void checkArchive(SavedFlags current, SavedFlags next, UpDataDirectory data);
 
         /// Shows that an administrator could work with these flags.
         void tryOut(SavedFlags shared, UpDataDirectory data);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The files in `cluster/` of a data directory. Each is durable when it has been written.
 public record MachineFiles(UpDataDirectory data) {
@@ -150,6 +151,16 @@ public record MachineFiles(UpDataDirectory data) {
 
     void save(MachineKey key) throws IOException {
         write(KEY, key);
+    }
+
+    /// All flags that earlier starts and the cluster's settings have left here.
+    public List<SavedFlags> recordedFlags() throws IOException {
+        return Stream.of(
+                        read(FLAGS_IN_FORCE, SavedFlags.class),
+                        flags(),
+                        settings().map(Installed::flags))
+                .flatMap(Optional::stream)
+                .toList();
     }
 
     /// Whether this machine has last served with keys that encrypt a resource.

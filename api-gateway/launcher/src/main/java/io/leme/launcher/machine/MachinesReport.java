@@ -2,6 +2,7 @@ package io.leme.launcher.machine;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonValue;
+import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.machine.ClusterRecord.Machine;
 import java.nio.file.Files;
 import java.util.List;
@@ -66,13 +67,15 @@ record MachinesReport(
                         .map(each -> new Entry(each.name(), each.report().gateway()))
                         .toList();
         boolean archiveHasKeys =
-                ArchiveCheck.isEncrypted(context.machine().flags())
+                context.machine().flags().hasEncryptedArchive()
                         && !context.settings().follows()
                         && Files.notExists(context.data().backupMarker())
                         && record.machines().stream()
                                 .filter(Machine::hasStarted)
                                 .allMatch(each ->
-                                        each.report().settings().containsKey(ArchiveCheck.KEY));
+                                        each.report()
+                                                .settings()
+                                                .containsKey(SavedFlags.ARCHIVE_KEY));
         boolean lacksBackup = started.size() > 1 && backup.epochMillis() == 0 && !archiveHasKeys;
         return new MachinesReport(
                 context.hasLocalMembers(),

@@ -114,7 +114,7 @@ record SettingsChange(MachineContext context, LocalMachine local) {
                                 + " name");
             }
             requireRoom(staged);
-            ArchiveCheck.ofChange(settings.current(), staged, context.data());
+            context.checks().checkArchive(settings.current(), staged, context.data());
             context.checks().tryOut(staged, context.data());
         } catch (UsageException | StartupException wrong) {
             throw invalid(String.valueOf(wrong.getMessage()));

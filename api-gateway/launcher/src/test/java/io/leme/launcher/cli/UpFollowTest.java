@@ -77,6 +77,10 @@ final class UpFollowTest {
             assertThat(view.get(MAPS)).contains("green");
             replaceSource(view, port);
         }
+        assertRestores(archive, key, follow);
+    }
+
+    private void assertRestores(String archive, String key, String follow) throws Exception {
         assertThat(snapshot("verify", archive, key)).isZero();
         Path restored = folder.resolve("restored");
         assertThat(

@@ -45,6 +45,9 @@ class MachineRetryTest {
         }
 
         @Override
+        public void checkArchive(SavedFlags current, SavedFlags next, UpDataDirectory data) {}
+
+        @Override
         public void tryOut(SavedFlags shared, UpDataDirectory data) {}
     }
 

@@ -238,6 +238,11 @@ final class StatusDiagnosis {
                             + " all: a bucket, or a shared file system. "
                             + remedies.takeBackup());
         }
+        storage(subject, status, log);
+    }
+
+    /// @param log the advice to read the member's log
+    private void storage(String subject, MemberFigures status, String log) {
         DiskFigures disk = status.disk();
         if (disk != null
                 && (disk.lowOnSpace()

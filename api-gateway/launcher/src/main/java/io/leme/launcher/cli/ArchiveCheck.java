@@ -1,9 +1,10 @@
-package io.leme.launcher.machine;
+package io.leme.launcher.cli;
 
 import io.leme.gateway.server.StartupException;
 import io.leme.launcher.flag.SavedFlags;
 import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
+import io.leme.launcher.machine.MachineFiles;
 import io.leme.store.archive.bucket.Bucket;
 import io.leme.store.archive.bucket.Buckets;
 import io.leme.store.archive.format.ArchiveKeys;
@@ -12,15 +13,13 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /// Refuses an archive from which the cluster could not be restored. Only an encrypted one gets the
 /// cluster's keys and settings. One that an earlier release has begun without a key goes on, and is
-/// among the [ClusterFindings].
-public final class ArchiveCheck {
-    static final String URL = "--archive-url";
-    static final String KEY = "--archive-key-file";
+/// a problem in `leme status`.
+final class ArchiveCheck {
+    private static final String URL = SavedFlags.ARCHIVE_URL;
+    private static final String KEY = SavedFlags.ARCHIVE_KEY;
     private static final String PROBE = "leme-write-test";
 
     private ArchiveCheck() {}
@@ -28,27 +27,22 @@ public final class ArchiveCheck {
     /// Checks the flags of a start, before it has written anything.
     ///
     /// @throws StartupException for a new archive without a key
-    public static void ofStart(UpSettings settings) throws IOException {
+    static void ofStart(UpSettings settings) throws IOException {
         SavedFlags flags = settings.machine().flags();
-        if (!isPlain(flags)) {
+        if (!flags.hasPlainArchive()) {
             return;
         }
         UpDataDirectory data = settings.data();
-        var files = new MachineFiles(data);
-        List<SavedFlags> earlier =
-                Stream.of(
-                                files.read(MachineFiles.FLAGS_IN_FORCE, SavedFlags.class),
-                                files.flags(),
-                                files.settings().map(MachineFiles.Installed::flags))
-                        .flatMap(Optional::stream)
-                        .toList();
-        if (earlier.stream().anyMatch(each -> isPlain(each) && url(each).equals(url(flags)))) {
+        List<SavedFlags> earlier = new MachineFiles(data).recordedFlags();
+        if (earlier.stream()
+                .anyMatch(each ->
+                        each.hasPlainArchive() && each.archiveUrl().equals(flags.archiveUrl()))) {
             return;
         }
         // The archive may have moved, or its release may have recorded no flags.
         if ((Files.exists(data.store()) || Files.exists(data.members()))
-                && earlier.stream().noneMatch(ArchiveCheck::isEncrypted)) {
-            try (Bucket bucket = Buckets.openFailingFast(url(flags))) {
+                && earlier.stream().noneMatch(SavedFlags::hasEncryptedArchive)) {
+            try (Bucket bucket = Buckets.openFailingFast(flags.archiveUrl())) {
                 if (!new Catalog(bucket).timelines().isEmpty()) {
                     return;
                 }
@@ -64,16 +58,16 @@ public final class ArchiveCheck {
     ///
     /// @throws StartupException with what is wrong
     static void ofChange(SavedFlags current, SavedFlags next, UpDataDirectory data) {
-        boolean stays = url(next).equals(url(current));
-        if (isPlain(next) && !(stays && isPlain(current))) {
+        boolean stays = next.archiveUrl().equals(current.archiveUrl());
+        if (next.hasPlainArchive() && !(stays && current.hasPlainArchive())) {
             throw keyless();
         }
         try {
-            if (isEncrypted(next)) {
+            if (next.hasEncryptedArchive()) {
                 var _ = ArchiveKeys.read(data.root().resolve(next.files().getOrDefault(KEY, "")));
             }
-            if (isEncrypted(next) && !stays) {
-                try (Bucket bucket = Buckets.openFailingFast(url(next))) {
+            if (next.hasEncryptedArchive() && !stays) {
+                try (Bucket bucket = Buckets.openFailingFast(next.archiveUrl())) {
                     bucket.put(PROBE, _ -> {});
                     bucket.delete(List.of(PROBE));
                 }
@@ -87,18 +81,6 @@ public final class ArchiveCheck {
                             + unusable.getMessage(),
                     unusable);
         }
-    }
-
-    static boolean isPlain(SavedFlags flags) {
-        return !url(flags).isEmpty() && !flags.files().containsKey(KEY);
-    }
-
-    static boolean isEncrypted(SavedFlags flags) {
-        return !url(flags).isEmpty() && flags.files().containsKey(KEY);
-    }
-
-    private static String url(SavedFlags flags) {
-        return flags.shared().getOrDefault(URL, List.of("")).getLast();
     }
 
     private static StartupException keyless() {
