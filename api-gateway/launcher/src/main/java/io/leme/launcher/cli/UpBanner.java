@@ -77,8 +77,8 @@ final class UpBanner {
         if (!settings.gateway().serving().browsers().console()) {
             return "";
         }
-        Console console = System.console();
-        boolean isTerminal = console != null && console.isTerminal();
+        boolean isTerminal =
+                Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
         boolean isPrivate = isTerminal && gateway.address().getAddress().isLoopbackAddress();
         return "\n  console         "
                 + endpoints.gateway()
