@@ -6,6 +6,7 @@ import io.leme.launcher.machine.MachinesReport.Finding;
 import io.leme.launcher.machine.MachinesReport.Kind;
 import io.leme.machinery.pki.ClusterKeys.Phase;
 import io.leme.machinery.pki.PemFiles;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,10 +58,12 @@ final class ClusterFindings {
         }
     }
 
-    /// That of the CA, which all machines share and a restore keeps.
+    /// That of the key of service accounts, which all machines share, no start renews, and a
+    /// restore keeps. A CA's certificate begins in 1970.
     private static Duration age(MachineContext context) {
-        var authority = PemFiles.certificates(context.data().authority()).getFirst();
-        return Duration.between(authority.getNotBefore().toInstant(), context.clock().instant());
+        Path file = context.data().identity("service-accounts").certificate();
+        var certificate = PemFiles.certificates(file).getFirst();
+        return Duration.between(certificate.getNotBefore().toInstant(), context.clock().instant());
     }
 
     private void addCluster(LocalMachine local) {

@@ -33,7 +33,8 @@ class UpStatusTest {
         try (var first = new TestMachine(folder.resolve("a"));
                 var second = new TestMachine(folder.resolve("b"))) {
             var earlier = Clock.offset(Clock.systemUTC(), Duration.ofHours(-25));
-            var _ = PkiDirectory.open(first.data.resolve("pki"), earlier, new SecureRandom());
+            UpCertificates.serviceAccounts(
+                    PkiDirectory.open(first.data.resolve("pki"), earlier, new SecureRandom()));
             first.start("--bind-address=127.0.0.1 " + first.ports());
             String invitation = first.invite();
             assertThat(first.leme().run("status").out()).doesNotContain("has no backup");
@@ -49,6 +50,17 @@ class UpStatusTest {
                 store.kv().put(ByteSequence.utf8("leme/cluster/backup"), ByteSequence.utf8(taken));
             }
             assertThat(first.leme().run("status").out()).doesNotContain("has no backup");
+        }
+    }
+
+    @Test
+    void newMachinesNeedNoBackupYet(@TempDir Path folder) throws Exception {
+        try (var first = new TestMachine(folder.resolve("a")).found();
+                var _ = new TestMachine(folder.resolve("b")).join(first.invite(), "--name=b")) {
+            assertEventually(() ->
+                    assertThat(first.send("GET", "/leme/cluster/status", "")).contains("\"b\""));
+
+            assertThat(first.send("GET", "/leme/cluster/status", "")).doesNotContain("no_backup");
         }
     }
 
