@@ -73,30 +73,26 @@ export async function startStore(name: string, flags: string) {
 
 export async function startLeme(): Promise<Leme> {
   const { log, stop } = await startCommand(`up ${OPTIONS}`, /Stop with Ctrl-C/);
-  const link = valueOf("console ", log());
-  const { origin } = new URL(link);
+  const origin = valueOf("Kubernetes API ", log());
   const kubeconfig = readFileSync(valueOf("kubeconfig ", log()), "utf8");
   const ca = Buffer.from(valueOf("certificate-authority-data:", kubeconfig), "base64");
-  return {
-    link,
-    origin,
-    log,
-    async call(method, path, body) {
-      const headers = {
-        Authorization: `Bearer ${valueOf("token:", kubeconfig)}`,
-        "Content-Type": `application/${method === "PATCH" ? "strategic-merge-patch+" : ""}json`,
-        "User-Agent": "deploy-script/1.0",
-      };
-      // An ordinary client: it trusts the cluster's authority alone.
-      const sent = request(origin + path, { method, headers, ca, family: 4, agent: false });
-      sent.end(typeof body === "string" ? body : JSON.stringify(body));
-      const [response] = (await once(sent, "response")) as [IncomingMessage];
-      const answer = await text(response);
-      assert.ok((response.statusCode ?? 500) < 300, `${method} ${path}: ${answer}`);
-      return answer;
-    },
-    stop,
+  const call: Leme["call"] = async (method, path, body) => {
+    const headers = {
+      Authorization: `Bearer ${valueOf("token:", kubeconfig)}`,
+      "Content-Type": `application/${method === "PATCH" ? "strategic-merge-patch+" : ""}json`,
+      "User-Agent": "deploy-script/1.0",
+    };
+    // An ordinary client: it trusts the cluster's authority alone.
+    const sent = request(origin + path, { method, headers, ca, family: 4, agent: false });
+    sent.end(typeof body === "string" ? body : JSON.stringify(body));
+    const [response] = (await once(sent, "response")) as [IncomingMessage];
+    const answer = await text(response);
+    assert.ok((response.statusCode ?? 500) < 300, `${method} ${path}: ${answer}`);
+    return answer;
   };
+  // The banner has a link only on a terminal, so this asks for one as `leme console` does.
+  const { token } = JSON.parse(await call("POST", "/console/links", {})) as { token: string };
+  return { link: `${origin}/console/#token=${token}`, origin, log, call, stop };
 }
 
 function valueOf(label: string, lines: string): string {
