@@ -27,6 +27,9 @@ import java.util.concurrent.Executor;
 /// both sides more than such a write. A write is never delayed while few are in flight; beyond that
 /// it waits for the end of a call. On a store without that service, each has its own call.
 ///
+/// A batch never waits for a connection or a leader, because its callers could not take their
+/// writes out of it when they give up. Each write then waits in a call of its own.
+///
 /// Threads: any.
 public final class TxnBatcher {
     /// So many writes may be in flight, each in a call of its own.
@@ -151,11 +154,14 @@ public final class TxnBatcher {
             try {
                 send(batch);
             } catch (RuntimeException failure) {
-                boolean refused =
+                ErrorFamily family =
                         failure instanceof StoreException store
-                                && store.family() == ErrorFamily.REJECTED;
-                if (refused) {
+                                ? store.family()
+                                : ErrorFamily.BROKEN;
+                if (family == ErrorFamily.REJECTED) {
                     resumeNanos = calls.context().now() + PAUSE_NANOS;
+                }
+                if (family == ErrorFamily.REJECTED || family == ErrorFamily.NOT_NOW) {
                     batch.forEach(each -> each.result().complete(Optional.empty()));
                 } else {
                     batch.forEach(each -> each.result().completeExceptionally(failure));
@@ -167,13 +173,7 @@ public final class TxnBatcher {
     private void send(List<Waiting> batch) {
         TxnsRequest.Builder request = TxnsRequest.newBuilder();
         batch.forEach(each -> request.addTxns(each.txn()));
-        TxnsResponse response =
-                calls.await(
-                        BatchGrpc.getTxnsMethod(),
-                        request.build(),
-                        CallKind.WRITE,
-                        Author.NONE,
-                        answer -> answer);
+        TxnsResponse response = calls.awaitImmediate(BatchGrpc.getTxnsMethod(), request.build());
         for (int i = 0; i < batch.size(); i++) {
             TxnOutcome outcome = response.getOutcomes(i);
             CompletableFuture<Optional<TxnResponse>> result = batch.get(i).result();

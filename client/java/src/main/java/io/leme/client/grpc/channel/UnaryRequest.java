@@ -4,7 +4,9 @@ import io.grpc.Attributes;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
+import io.grpc.ConnectivityState;
 import io.grpc.ForwardingClientCall;
+import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -45,6 +47,7 @@ final class UnaryRequest<ReqT, RespT, T> {
     private EndpointChannel member;
     private boolean oneMember;
     private boolean awaited;
+    private boolean immediate;
     private @Nullable Author author;
     private int logins;
     private int failures;
@@ -99,6 +102,12 @@ final class UnaryRequest<ReqT, RespT, T> {
         return this;
     }
 
+    /// Fails the request, in one attempt, instead of letting it wait for a connection or a leader.
+    UnaryRequest<ReqT, RespT, T> withoutWaiting() {
+        immediate = true;
+        return this;
+    }
+
     CompletableFuture<T> start() {
         var unused = result.whenComplete((value, failure) -> cancelCallIfAbandoned());
         attempt();
@@ -113,6 +122,10 @@ final class UnaryRequest<ReqT, RespT, T> {
     }
 
     private void attempt() {
+        if (result.isDone()) {
+            // Cancelled during a backoff. A write must not be sent after its caller has gone on.
+            return;
+        }
         if (calls.isClosed()) {
             fail(StoreExceptions.closed());
             return;
@@ -136,8 +149,13 @@ final class UnaryRequest<ReqT, RespT, T> {
         if (method.getResponseMarshaller() instanceof ResponseLimit<?> limit) {
             options = options.withMaxInboundMessageSize(limit.maxBytes());
         }
+        ManagedChannel channel = member.channelFor(Objects.requireNonNull(message));
+        if (immediate && channel.getState(true) != ConnectivityState.READY) {
+            fail(new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "not connected"));
+            return;
+        }
         ClientCall<ReqT, RespT> call =
-                member.channelFor(Objects.requireNonNull(message))
+                (immediate ? RequireLeaderHeader.on(channel) : channel)
                         .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
         if (author != null) {
             call = new AuthoredCall<>(call, author);
@@ -170,7 +188,7 @@ final class UnaryRequest<ReqT, RespT, T> {
             // The store has not looked at the request itself, also where it was sent.
             logins++;
             attempt();
-        } else if (!oneMember && mayRetry(failure, sent)) {
+        } else if (!oneMember && !immediate && mayRetry(failure, sent)) {
             retry(failure);
         } else {
             fail(moreSpecific(failure));

@@ -9,6 +9,7 @@ import io.leme.client.grpc.channel.Backoff;
 import io.leme.client.grpc.channel.ClientContext;
 import io.leme.client.grpc.channel.EndpointChannel;
 import io.leme.client.grpc.channel.OpenCalls;
+import io.leme.client.grpc.channel.RequireLeaderHeader;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.lease.LeaseKeepAlive;
 import io.leme.client.lease.LeaseListener;

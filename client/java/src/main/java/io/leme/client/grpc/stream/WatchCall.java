@@ -7,6 +7,7 @@ import io.grpc.Status;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.channel.EndpointChannel;
 import io.leme.client.grpc.channel.OpenCalls;
+import io.leme.client.grpc.channel.RequireLeaderHeader;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.convert.WatchConverter;
 import io.leme.wire.rpc.WatchGrpc;
