@@ -15,6 +15,14 @@
   <allow pkg="org.slf4j"/>
   <allow pkg="io.leme.common.lifecycle"/>
 
+  <subpackage name="etcdjson">
+    <allow pkg="com.fasterxml.jackson"/>
+    <allow pkg="com.google.protobuf"/>
+    <allow pkg="io.grpc" exact-match="true"/>
+    <allow pkg="io.grpc.MethodDescriptor"/>
+    <allow pkg="io.leme.wire"/>
+  </subpackage>
+
   <subpackage name="jwt">
     <allow pkg="io.leme.common.digest"/>
     <allow pkg="com.nimbusds.jose"/>

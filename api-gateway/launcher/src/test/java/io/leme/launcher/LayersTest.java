@@ -84,7 +84,7 @@ final class LayersTest {
     void theStoreIsReachedThroughTheClientAlone() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(KMS, KEYS)
+                .resideOutsideOfPackages(KMS, KEYS, "io.leme.common.etcdjson")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.leme.wire..", "io.grpc..")

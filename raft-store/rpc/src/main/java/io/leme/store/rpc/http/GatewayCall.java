@@ -1,53 +1,24 @@
 package io.leme.store.rpc.http;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Message;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
+import io.leme.common.etcdjson.EtcdJson;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
 /// The RPC that a request to the JSON gateway asks for, with the token of its client.
 record GatewayCall<ReqT, RespT>(
         Channel channel, MethodDescriptor<ReqT, RespT> method, Optional<String> authorization) {
-    /// The limit of the body is the only one for its strings.
-    private static final ObjectMapper JSON =
-            new ObjectMapper(
-                    JsonFactory.builder()
-                            .streamReadConstraints(
-                                    StreamReadConstraints.builder()
-                                            .maxStringLength(Integer.MAX_VALUE)
-                                            .build())
-                            .build());
-
-    /// Where a message of Jackson goes on about its own classes and settings.
-    private static final Pattern PARSER_DETAILS =
-            Pattern.compile(
-                    " \\((start marker|for \\w+ starting|not recognized|consider enabling).*"
-                            + "|: enable `.*|, from `[^`]*`");
-
-    /// The requests of a body are parsed and queued at once. A body full of `{}` would have two
-    /// million, which take many times its size in memory.
-    private static final int MAX_REQUESTS = 100_000;
-
     /// Each stream writes its lines on a thread of its own. Otherwise they would delay the thread
     /// that delivers the messages, above all the one that serves all watchers.
     private static final CallOptions STREAM_OPTIONS =
@@ -74,45 +45,8 @@ record GatewayCall<ReqT, RespT>(
         call.cancel("the request is malformed", null);
     }
 
-    /// Parses the requests in a body. An empty body is an empty request.
-    ///
-    /// @throws IOException when it has anything else, or too many
     List<ReqT> parse(ByteString body) throws IOException {
-        if (!body.isValidUtf8()) {
-            throw new IOException("invalid JSON: the body is not UTF-8");
-        }
-        List<ReqT> messages = new ArrayList<>();
-        try (var texts = JSON.readerFor(JsonNode.class).<JsonNode>readValues(body.newInput())) {
-            while (texts.hasNextValue()) {
-                if (messages.size() == MAX_REQUESTS) {
-                    throw new IOException("a body may have " + MAX_REQUESTS + " requests");
-                }
-                messages.add(message(texts.nextValue()));
-            }
-        } catch (JsonProcessingException malformed) {
-            throw new IOException(describe(malformed), malformed);
-        }
-        if (messages.isEmpty()) {
-            messages.add(message(JSON.createObjectNode()));
-        }
-        return messages;
-    }
-
-    private static String describe(JsonProcessingException malformed) {
-        JsonLocation at = malformed.getLocation();
-        String place =
-                at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-        String reason = PARSER_DETAILS.matcher(malformed.getOriginalMessage()).replaceAll("");
-        return "invalid JSON" + place + ": " + reason;
-    }
-
-    @SuppressWarnings("unchecked") // the prototype's builder builds its type
-    private ReqT message(JsonNode json) throws IOException {
-        if (!(method.getRequestMarshaller() instanceof PrototypeMarshaller<ReqT> marshaller)
-                || !(marshaller.getMessagePrototype() instanceof Message prototype)) {
-            throw new IllegalStateException("not a generated method: " + method);
-        }
-        return (ReqT) JsonMessageParser.parse(json, prototype);
+        return EtcdJson.requests(method, body);
     }
 
     /// Calls a unary method. Cancelling the future cancels the call.
@@ -142,7 +76,7 @@ record GatewayCall<ReqT, RespT>(
 
         @Override
         public void onMessage(RespT message) {
-            response = Optional.of(JsonResponses.of(message));
+            response = Optional.of(EtcdJson.response(message));
         }
 
         @Override

@@ -8,6 +8,7 @@ import static io.netty.handler.codec.http.HttpResponseStatus.OK;
 import static io.netty.handler.codec.http.HttpResponseStatus.REQUEST_ENTITY_TOO_LARGE;
 import static io.netty.handler.codec.http.HttpResponseStatus.SERVICE_UNAVAILABLE;
 
+import io.leme.common.etcdjson.GatewayPaths;
 import io.leme.common.process.ProcessMetric;
 import io.leme.store.config.Release;
 import io.leme.store.service.BoundedExecutor;

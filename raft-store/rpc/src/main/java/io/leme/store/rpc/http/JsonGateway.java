@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
+import io.leme.common.etcdjson.GatewayPaths;
 import io.leme.store.base.BytePool;
 import io.leme.store.rpc.top.CallOrigin;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -15,9 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/// etcd's JSON gateway: its RPCs as POST requests or WebSockets under `/v3/`. Names and formats are
-/// etcd's: fields are named as in the protocol files, 64-bit numbers are strings, bytes are base64,
-/// and default values are left out. The responses of a stream are sent as lines.
+/// etcd's JSON gateway: its RPCs as POST requests or WebSockets under `/v3/`. The responses of a
+/// stream are sent as lines.
 public final class JsonGateway {
     private static final TextReply COMMON_NAME_REFUSED =
             TextReply.text(

@@ -3,6 +3,7 @@ package io.leme.store.rpc.http;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.leme.common.etcdjson.EtcdJson;
 import io.netty.handler.codec.http.HttpResponseStatus;
 
 /// Writes the responses of a stream as lines of JSON. Each is requested from gRPC when the one
@@ -21,14 +22,14 @@ class JsonLineWriter<RespT> extends ClientCall.Listener<RespT> {
     @Override
     public void onMessage(RespT message) {
         begin(HttpResponseStatus.OK);
-        sink.write("{\"result\":" + JsonResponses.of(message) + "}", () -> call.request(1));
+        sink.write(EtcdJson.streamResult(message), () -> call.request(1));
     }
 
     @Override
     public void onClose(Status status, Metadata trailers) {
         begin(JsonResponses.httpStatus(status));
         if (!status.isOk()) {
-            sink.write(JsonResponses.streamError(status), () -> {});
+            sink.write(EtcdJson.streamError(status), () -> {});
         }
         sink.end();
     }

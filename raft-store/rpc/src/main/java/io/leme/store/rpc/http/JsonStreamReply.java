@@ -1,6 +1,7 @@
 package io.leme.store.rpc.http;
 
 import io.grpc.ClientCall;
+import io.leme.common.etcdjson.GatewayPaths;
 import java.util.List;
 
 /// Sends all requests of a stream, and writes its responses as lines of JSON.

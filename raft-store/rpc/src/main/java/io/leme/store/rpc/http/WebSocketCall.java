@@ -3,6 +3,7 @@ package io.leme.store.rpc.http;
 import com.google.protobuf.ByteString;
 import io.grpc.ClientCall;
 import io.grpc.Status;
+import io.leme.common.etcdjson.EtcdJson;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.call.Statuses;
@@ -204,7 +205,7 @@ final class WebSocketCall<ReqT, RespT> extends SimpleChannelInboundHandler<WebSo
         writer.fail(
                 target.isUnary()
                         ? JsonResponses.error(status).body()
-                        : JsonResponses.streamError(status),
+                        : EtcdJson.streamError(status),
                 reason);
         release();
         cancel.run();

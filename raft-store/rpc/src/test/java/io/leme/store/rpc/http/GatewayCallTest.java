@@ -3,6 +3,7 @@ package io.leme.store.rpc.http;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.leme.common.etcdjson.GatewayPaths;
 import java.io.IOException;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

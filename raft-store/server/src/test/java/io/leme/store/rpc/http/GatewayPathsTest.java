@@ -3,6 +3,7 @@ package io.leme.store.rpc.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.MethodDescriptor;
+import io.leme.common.etcdjson.GatewayPaths;
 import io.leme.store.conformance.process.EtcdServices;
 import java.util.List;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-package io.leme.store.rpc.http;
+package io.leme.common.etcdjson;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

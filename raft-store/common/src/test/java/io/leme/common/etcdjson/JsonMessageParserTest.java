@@ -1,4 +1,4 @@
-package io.leme.store.rpc.http;
+package io.leme.common.etcdjson;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

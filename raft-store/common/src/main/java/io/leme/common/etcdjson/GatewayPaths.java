@@ -1,4 +1,4 @@
-package io.leme.store.rpc.http;
+package io.leme.common.etcdjson;
 
 import io.grpc.MethodDescriptor;
 import io.leme.wire.election.ElectionGrpc;
@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /// Maps the paths of the JSON gateway to RPCs (etcd: the HTTP annotations in its protocol files).
-final class GatewayPaths {
+public final class GatewayPaths {
     private static final String PREFIX = "/v3/";
     private static final String BETA = "/v3beta/";
 
@@ -76,16 +76,16 @@ final class GatewayPaths {
     private GatewayPaths() {}
 
     /// Whether the path belongs to the gateway, even if it names no RPC.
-    static boolean isGatewayPath(String path) {
+    public static boolean isGatewayPath(String path) {
         return path.startsWith(PREFIX) || path.startsWith(BETA);
     }
 
     /// Whether the responses go on after the last request, until the client leaves.
-    static boolean isEndless(MethodDescriptor<?, ?> method) {
+    public static boolean isEndless(MethodDescriptor<?, ?> method) {
         return method == WatchGrpc.getWatchMethod() || method == ElectionGrpc.getObserveMethod();
     }
 
-    static Optional<MethodDescriptor<?, ?>> method(String path) {
+    public static Optional<MethodDescriptor<?, ?>> method(String path) {
         String name = path.substring(path.startsWith(BETA) ? BETA.length() : PREFIX.length());
         return Optional.ofNullable(METHODS.get(name));
     }
