@@ -194,6 +194,8 @@
   <subpackage name="keys">
     <allow pkg="com.google.protobuf"/>
     <allow class="io.grpc.MethodDescriptor"/>
+    <allow class="io.grpc.Status"/>
+    <allow pkg="io.grpc.health"/>
     <allow pkg="io.leme.client"/>
     <allow pkg="io.leme.wire"/>
     <allow pkg="io.leme.gateway.keys"/>
@@ -203,6 +205,7 @@
     <allow pkg="io.leme.gateway.http" exact-match="true"/>
     <allow pkg="io.leme.gateway.http.request"/>
     <allow class="io.leme.gateway.http.filter.AuthorizationFilter"/>
+    <allow class="io.leme.gateway.http.probe.VersionHandler"/>
     <allow pkg="io.leme.gateway.registry"/>
     <allow class="io.leme.gateway.storage.WriteAuthor"/>
   </subpackage>

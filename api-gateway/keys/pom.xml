@@ -29,5 +29,9 @@
       <groupId>io.leme</groupId>
       <artifactId>leme-client-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-services</artifactId>
+    </dependency>
   </dependencies>
 </project>

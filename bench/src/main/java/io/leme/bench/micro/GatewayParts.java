@@ -90,6 +90,7 @@ final class GatewayParts {
                         new Credentials(List.of(), Optional.empty()),
                         "",
                         () -> body,
+                        _ -> {},
                         _ -> {}));
     }
 }

@@ -67,7 +67,7 @@ public class KeyBenchmark extends Microbenchmark {
                         each -> each);
         keys =
                 closer.add(new KeyApi(context, false, _ -> {}))
-                        .before(keys, chains, new Gateways("", List::of, () -> ""));
+                        .before(keys, chains, new Gateways("", List::of, () -> ""), () -> true);
         value = new byte[valueBytes];
         Arrays.fill(value, (byte) 'v');
         byte[] put =

@@ -34,6 +34,7 @@ class HistoryCallerTest {
                             new Credentials(List.of(), Optional.empty()),
                             "",
                             () -> new byte[0],
+                            _ -> {},
                             _ -> {}));
     private Decision decision = new Decision.Allowed("");
 

@@ -23,7 +23,14 @@ import java.util.function.Supplier;
 ///
 /// Threads: any.
 public final class FlowControl implements RequestLimiter {
+    /// The thread and the stream of a request that waits.
+    private static final long WAITING_BYTES = 16 * 1024;
+
+    /// The wait for a seat is a quarter of the time that a request has.
+    private static final int KEY_WAITS = 4;
+
     private final int allSeats;
+    private final long keyPlaces;
     private final Duration longestWait;
     private final FlowMetrics metrics;
     private final SeatPool pool;
@@ -43,7 +50,9 @@ public final class FlowControl implements RequestLimiter {
     public record Classification(String schemaUid, String levelUid) {}
 
     /// @param longestWait for a seat
-    public FlowControl(int allSeats, Duration longestWait, FlowMetrics metrics) {
+    /// @param memoryBytes the gateway's budget, of which requests for keys may wait in a quarter
+    public FlowControl(int allSeats, Duration longestWait, long memoryBytes, FlowMetrics metrics) {
+        this.keyPlaces = memoryBytes / 4 / WAITING_BYTES;
         this.allSeats = allSeats;
         this.longestWait = longestWait;
         this.metrics = metrics;
@@ -91,15 +100,23 @@ public final class FlowControl implements RequestLimiter {
         classified.accept(route.classification());
         return route.exempt()
                 ? Optional.of(route.meters().execute(0, request))
-                : runSeated(route, route.schema().flow(user, action), request);
+                : runSeated(route, route.schema().flow(user, action), action, request);
     }
 
-    private <T> Optional<T> runSeated(Route route, String flow, Supplier<T> request) {
+    /// Requests for keys wait longer and beyond the limits of the queues, because etcd's clients do
+    /// not repeat a write that is refused.
+    private <T> Optional<T> runSeated(
+            Route route, String flow, Action action, Supplier<T> request) {
         long waitedNanos = 0;
         if (!pool.trySeat(route.level(), flow)) {
             long start = metrics.nanoTime();
+            boolean keys =
+                    action instanceof Action.OnResource asked && asked.group().equals("kv.leme.io");
+            Duration longest = keys ? longestWait.multipliedBy(KEY_WAITS) : longestWait;
+            long spare = keys ? keyPlaces : 0;
             Optional<Rejection> rejection =
-                    route.meters().queued(() -> pool.awaitSeat(route.level(), flow, longestWait));
+                    route.meters()
+                            .queued(() -> pool.awaitSeat(route.level(), flow, longest, spare));
             waitedNanos = metrics.nanoTime() - start;
             if (rejection.isPresent()) {
                 route.meters().reject(rejection.get().label(), waitedNanos);

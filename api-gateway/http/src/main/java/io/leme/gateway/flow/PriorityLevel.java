@@ -3,10 +3,12 @@ package io.leme.gateway.flow;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
 /// The running and the waiting requests of a priority level.
@@ -22,6 +24,7 @@ final class PriorityLevel {
 
     private final Map<String, Integer> seatsByFlow = new HashMap<>();
     private final SequencedMap<String, Deque<CountDownLatch>> queues = new LinkedHashMap<>();
+    private final Set<CountDownLatch> inSparePlaces = new HashSet<>();
     private SeatLimits limits;
     private int seats;
     private int queued;
@@ -63,12 +66,16 @@ final class PriorityLevel {
     }
 
     /// @param seated counted down when the request has a seat
+    /// @param spare places for this request beyond the limits; a flow gets as many as stay free
     /// @return false if the queue is full
-    boolean enqueue(String flow, CountDownLatch seated) {
+    boolean enqueue(String flow, CountDownLatch seated, long spare) {
         Deque<CountDownLatch> queue = queues.get(flow);
-        if (queued >= limits.queued()
-                || (queue != null && queue.size() >= limits.queuedPerFlow())) {
-            return false;
+        int own = queue == null ? 0 : queue.size();
+        if (queued - inSparePlaces.size() >= limits.queued() || own >= limits.queuedPerFlow()) {
+            if (limits.queued() == 0 || own + inSparePlaces.size() >= spare) {
+                return false;
+            }
+            inSparePlaces.add(seated);
         }
         queues.computeIfAbsent(flow, _ -> new ArrayDeque<>()).add(seated);
         queued++;
@@ -84,6 +91,7 @@ final class PriorityLevel {
         if (queue.isEmpty()) {
             queues.remove(flow);
         }
+        inSparePlaces.remove(seated);
         queued--;
         return true;
     }
@@ -96,6 +104,7 @@ final class PriorityLevel {
                 return;
             }
             Deque<CountDownLatch> queue = Objects.requireNonNull(queues.remove(flow));
+            inSparePlaces.remove(queue.element());
             queue.remove().countDown();
             queued--;
             if (!queue.isEmpty()) {

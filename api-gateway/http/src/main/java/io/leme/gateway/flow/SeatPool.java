@@ -43,11 +43,12 @@ final class SeatPool {
 
     /// Waits for a seat.
     ///
+    /// @param spare see [PriorityLevel#enqueue]
     /// @return empty if the request has a seat
-    Optional<Rejection> awaitSeat(PriorityLevel level, String flow, Duration longest) {
+    Optional<Rejection> awaitSeat(PriorityLevel level, String flow, Duration longest, long spare) {
         var seated = new CountDownLatch(1);
         synchronized (this) {
-            if (!level.enqueue(flow, seated)) {
+            if (!level.enqueue(flow, seated, spare)) {
                 return Optional.of(
                         level.limits().queued() == 0
                                 ? Rejection.CONCURRENCY_LIMIT

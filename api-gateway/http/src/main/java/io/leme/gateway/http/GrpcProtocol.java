@@ -1,5 +1,12 @@
 package io.leme.gateway.http;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /// What the HTTP layer has to know about gRPC, which is HTTP/2 with a status in the trailers.
 public final class GrpcProtocol {
     public static final String CONTENT_TYPE = "application/grpc";
@@ -9,7 +16,29 @@ public final class GrpcProtocol {
 
     public static final String MESSAGE = "grpc-message";
 
+    /// The service of health checks, which anybody may call.
+    public static final String HEALTH = "/grpc.health.v1.Health/";
+
+    private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
+    private static final Map<String, ChronoUnit> UNITS =
+            Map.of(
+                    "H", ChronoUnit.HOURS,
+                    "M", ChronoUnit.MINUTES,
+                    "S", ChronoUnit.SECONDS,
+                    "m", ChronoUnit.MILLIS,
+                    "u", ChronoUnit.MICROS,
+                    "n", ChronoUnit.NANOS);
+
     private GrpcProtocol() {}
+
+    /// How long the client of a call waits for it.
+    public static Optional<Duration> timeout(Request request) {
+        Matcher field = TIMEOUT.matcher(request.header("grpc-timeout"));
+        return field.matches()
+                ? Optional.ofNullable(UNITS.get(field.group(2)))
+                        .map(unit -> Duration.of(Long.parseLong(field.group(1)), unit))
+                : Optional.empty();
+    }
 
     /// gRPC-Web is another protocol, and does not count.
     public static boolean isContentType(String type) {
@@ -25,5 +54,13 @@ public final class GrpcProtocol {
         return path.endsWith("/Watch")
                 || path.endsWith("/LeaseKeepAlive")
                 || path.endsWith("/Observe");
+    }
+
+    /// The same for a path of etcd's JSON API.
+    public static boolean isJsonStreaming(String path) {
+        return path.startsWith("/v3")
+                && (path.endsWith("/watch")
+                        || path.endsWith("/keepalive")
+                        || path.endsWith("/observe"));
     }
 }

@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 /// @param remote the caller's address, for logs
 /// @param body reads the body, blocking; throws an `ApiException` if it is too large
 /// @param connection has the request's connection closed when a check no longer passes
+/// @param abandoned runs a task that does not block when the client has left, or has its response
 public record Request(
         String method,
         String target,
@@ -32,7 +33,8 @@ public record Request(
         Credentials credentials,
         String remote,
         Supplier<byte[]> body,
-        Consumer<RevocationCheck> connection) {
+        Consumer<RevocationCheck> connection,
+        Consumer<Runnable> abandoned) {
 
     /// A copy with other credentials, and without some header fields.
     ///
@@ -51,7 +53,24 @@ public record Request(
                 other,
                 remote,
                 body,
-                connection);
+                connection,
+                abandoned);
+    }
+
+    /// A copy that stands for a request of another protocol. Its target stays, for the audit log.
+    public Request forPath(String otherPath, Supplier<byte[]> otherBody) {
+        return new Request(
+                method,
+                target,
+                otherPath,
+                query,
+                header,
+                headerNames,
+                credentials,
+                remote,
+                otherBody,
+                connection,
+                abandoned);
     }
 
     /// The first value of a header field, empty if absent.

@@ -41,8 +41,21 @@ class PriorityLevelTest {
     void queuesAreLimitedForEachFlowAndForAll() {
         assertThat(
                         Stream.of("a", "a", "a", "a", "b", "b", "c")
-                                .map(flow -> level.enqueue(flow, new CountDownLatch(1))))
+                                .map(flow -> level.enqueue(flow, new CountDownLatch(1), 0)))
                 .containsExactly(true, true, true, false, true, true, false);
+    }
+
+    @Test
+    void aFlowGetsAsManySparePlacesAsStayFreeAndTakesNoOtherPlace() {
+        assertThat(
+                        IntStream.range(0, 20)
+                                .filter(_ -> level.enqueue("a", new CountDownLatch(1), 13)))
+                .hasSize(8);
+
+        assertThat(
+                        Stream.of("b", "b", "b")
+                                .map(flow -> level.enqueue(flow, new CountDownLatch(1), 0)))
+                .containsExactly(true, true, false);
     }
 
     @Test
@@ -53,7 +66,7 @@ class PriorityLevelTest {
 
     private CountDownLatch queued(String flow) {
         var seated = new CountDownLatch(1);
-        assertThat(level.enqueue(flow, seated)).isTrue();
+        assertThat(level.enqueue(flow, seated, 0)).isTrue();
         return seated;
     }
 }

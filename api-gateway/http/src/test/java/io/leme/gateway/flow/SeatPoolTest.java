@@ -33,11 +33,11 @@ class SeatPoolTest {
         fill("lender");
         fill("borrower");
 
-        assertThat(pool.awaitSeat(levels.get("lender"), "a", Duration.ofHours(1)))
+        assertThat(pool.awaitSeat(levels.get("lender"), "a", Duration.ofHours(1), 0))
                 .hasValue(Rejection.CONCURRENCY_LIMIT);
-        assertThat(pool.awaitSeat(borrower, "a", Duration.ZERO)).hasValue(Rejection.TIME_OUT);
+        assertThat(pool.awaitSeat(borrower, "a", Duration.ZERO, 0)).hasValue(Rejection.TIME_OUT);
         Thread.currentThread().interrupt();
-        assertThat(pool.awaitSeat(borrower, "a", Duration.ofHours(1)))
+        assertThat(pool.awaitSeat(borrower, "a", Duration.ofHours(1), 0))
                 .hasValue(Rejection.CANCELLED);
         assertThat(Thread.interrupted()).isTrue();
         assertThat(borrower.hasQueued()).isFalse();
@@ -53,7 +53,7 @@ class SeatPoolTest {
                 String flow = "user" + i % 3;
                 threads.execute(() -> {
                     started.incrementAndGet();
-                    if (pool.awaitSeat(borrower, flow, Duration.ofMinutes(1)).isEmpty()) {
+                    if (pool.awaitSeat(borrower, flow, Duration.ofMinutes(1), 0).isEmpty()) {
                         withinLimit.addAndGet(running.incrementAndGet() <= 5 ? 1 : 0);
                         eventually(() -> started.get() == 100);
                         running.decrementAndGet();

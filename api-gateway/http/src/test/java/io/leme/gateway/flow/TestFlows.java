@@ -9,6 +9,6 @@ public final class TestFlows {
 
     /// The standard configuration, in which no request waits.
     public static FlowControl withSeats(int seats) {
-        return new FlowControl(seats, Duration.ZERO, new RequestMetrics(() -> 0).flows());
+        return new FlowControl(seats, Duration.ZERO, 0, new RequestMetrics(() -> 0).flows());
     }
 }

@@ -61,6 +61,7 @@ public final class TestRequest {
                 new Credentials(List.of(), token),
                 remote,
                 () -> body,
+                _ -> {},
                 _ -> {});
     }
 

@@ -6,6 +6,7 @@ import io.leme.gateway.http.Request;
 import io.leme.gateway.http.Routes;
 import io.leme.gateway.keys.grpc.Gateways;
 import io.leme.gateway.keys.grpc.GrpcRoutes;
+import io.leme.gateway.keys.grpc.JsonCalls;
 import io.leme.gateway.keys.rest.RestRoutes;
 import io.leme.gateway.keys.rest.RestTarget;
 import io.leme.gateway.keys.space.KeyFilters;
@@ -17,10 +18,17 @@ import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
+import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /// Assembles the keys of applications.
 public final class KeyApi implements AutoCloseable {
+    /// As long as a request waits for the store.
+    private static final Duration START_WAIT = Duration.ofSeconds(10);
+
     private final SpaceContext context;
     private final KeySpaces spaces;
     private final KeyPurger purger;
@@ -39,7 +47,7 @@ public final class KeyApi implements AutoCloseable {
 
     /// Whether a request is for keys.
     public static boolean isFor(Request request) {
-        return GrpcRoutes.isFor(request) || RestTarget.isFor(request);
+        return GrpcRoutes.isFor(request) || JsonCalls.isFor(request) || RestTarget.isFor(request);
     }
 
     /// The resource `keys` for discovery, by which kubectl resolves its name in roles and reviews.
@@ -56,15 +64,42 @@ public final class KeyApi implements AutoCloseable {
     }
 
     /// Takes the requests for keys, and passes the others on.
-    public Handler before(Handler others, KeyFilters.Chains chains, Gateways gateways) {
+    ///
+    /// @param isHealthy whether the gateway is in touch with its store; may wait briefly
+    public Handler before(
+            Handler others,
+            KeyFilters.Chains chains,
+            Gateways gateways,
+            BooleanSupplier isHealthy) {
         var filters = new KeyFilters(spaces, chains);
-        var grpc = new GrpcRoutes(filters, gateways);
+        var grpc = new GrpcRoutes(filters, gateways, isHealthy);
+        var json = new JsonCalls(grpc);
         var rest = new RestRoutes(filters);
         return exchange -> {
             if (GrpcRoutes.isFor(exchange.request())) {
                 return grpc.handle(exchange);
             }
+            if (JsonCalls.isFor(exchange.request())) {
+                return json.handle(exchange);
+            }
             return (RestTarget.isFor(exchange.request()) ? rest : others).handle(exchange);
+        };
+    }
+
+    /// Carries the clients of keys across a start of the gateway and an outage of its store: their
+    /// requests wait for the start, and an `EventSource` is never told to give up.
+    ///
+    /// @param started is open once the handler serves keys
+    public static Handler across(CountDownLatch started, Handler gateway) {
+        return exchange -> {
+            if (started.getCount() > 0 && isFor(exchange.request())) {
+                try {
+                    boolean _ = started.await(START_WAIT.toNanos(), TimeUnit.NANOSECONDS);
+                } catch (InterruptedException _) {
+                    Thread.currentThread().interrupt();
+                }
+            }
+            return RestRoutes.resumable(exchange.request(), gateway.handle(exchange));
         };
     }
 

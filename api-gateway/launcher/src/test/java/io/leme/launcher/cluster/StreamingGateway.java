@@ -26,6 +26,7 @@ import io.leme.gateway.http.connect.Backends;
 import io.leme.gateway.http.connect.ConnectHandler;
 import io.leme.gateway.http.discovery.DiscoveryHandler;
 import io.leme.gateway.http.engine.ArmeriaServer;
+import io.leme.gateway.http.engine.KeyTraffic;
 import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
@@ -145,7 +146,8 @@ final class StreamingGateway implements AutoCloseable {
                 new TlsSettings(List.of(own.certificate()), own.key(), List.of(), Map.of()),
                 ServingSettings.STANDARD,
                 handler,
-                MemoryBudget.ofHeap(System::nanoTime));
+                MemoryBudget.ofHeap(System::nanoTime),
+                KeyTraffic.NONE);
     }
 
     private Handler routes() {

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.grpc.Channel;
+import io.grpc.ClientInterceptors;
+import io.grpc.Grpc;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.stub.MetadataUtils;
 import io.leme.client.LemeClient;
 import io.leme.client.config.TlsMaterial;
 import io.leme.common.lifecycle.Closer;
@@ -12,6 +19,7 @@ import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.process.RawClient;
 import io.leme.testbed.cluster.EtcdProcess;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,6 +28,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /// Gateways on one store, with an audit log of all bodies. The user `NAME` has the token
@@ -73,6 +82,11 @@ final class KeyCluster implements AutoCloseable {
 
     /// Starts a further gateway, which is closed with the cluster.
     ConfiguredGateway gateway(String... flags) throws Exception {
+        return gatewayOn(endpoint, flags);
+    }
+
+    /// The same, with another way to the store.
+    ConfiguredGateway gatewayOn(String way, String... flags) throws Exception {
         Path data = folder.resolve("gateway-" + ++names);
         Stream<String> all =
                 Stream.concat(
@@ -80,7 +94,7 @@ final class KeyCluster implements AutoCloseable {
                         Stream.of(
                                 "--token-auth-file=" + folder.resolve("tokens"),
                                 "--authorization-mode=RBAC"));
-        return closer.add(new ConfiguredGateway(data, endpoint, all.toArray(String[]::new)));
+        return closer.add(new ConfiguredGateway(data, way, all.toArray(String[]::new)));
     }
 
     ConfiguredGateway first() {
@@ -199,6 +213,25 @@ final class KeyCluster implements AutoCloseable {
                         .tls(new TlsMaterial(authority, null, null, null))
                         .user(name, password)
                         .build());
+    }
+
+    /// One connection of gRPC, with header fields as names and values in turn.
+    Channel channel(ConfiguredGateway gateway, String... fields) throws IOException {
+        File authority = gateway.kubeconfig().resolveSibling("pki/ca.crt").toFile();
+        ManagedChannel channel =
+                Grpc.newChannelBuilder(
+                                URI.create(gateway.url()).getAuthority(),
+                                TlsChannelCredentials.newBuilder().trustManager(authority).build())
+                        .build();
+        closer.add(
+                (AutoCloseable) () -> channel.shutdownNow().awaitTermination(1, TimeUnit.MINUTES));
+        var headers = new Metadata();
+        for (int i = 0; i < fields.length; i += 2) {
+            headers.put(
+                    Metadata.Key.of(fields[i], Metadata.ASCII_STRING_MARSHALLER), fields[i + 1]);
+        }
+        return ClientInterceptors.intercept(
+                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     static JsonNode json(HttpResponse<String> response) throws IOException {

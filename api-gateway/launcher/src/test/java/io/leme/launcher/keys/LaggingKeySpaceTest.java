@@ -196,6 +196,36 @@ class LaggingKeySpaceTest {
     }
 
     @Test
+    void aWatcherWhoseKeysWereQuietResumesFromBeforeTheWindow() throws Exception {
+        long seen = run(Operations.put(KEY, KEY, 0)).revision();
+        run(Operations.put(KEY.concat(KEY), KEY, 0));
+        long written = run(Operations.put(KEY, KEY, 0)).revision();
+        oldest.set(written);
+
+        assertEventually(() ->
+                assertThat(firstEvents(seen + 1))
+                        .isInstanceOfSatisfying(
+                                NextEvents.Events.class,
+                                all ->
+                                        assertThat(all.events())
+                                                .map(KeyEvent::revision)
+                                                .containsExactly(written)));
+    }
+
+    @Test
+    void aQuietNamespaceFollowsTheRevisionOfTheStore() throws Exception {
+        try (OpenCall call = spaces.with("team", keys -> keys.open(caller()))) {
+            var watch = call.watch(WatchCreateRequest.newBuilder().setKey(KEY).build());
+
+            store.client().kv().put(utf8("elsewhere"), utf8(""));
+
+            assertEventually(() ->
+                    assertThat(call.progress(List.of(watch.watch())).orElse(0))
+                            .isGreaterThan(watch.revision()));
+        }
+    }
+
+    @Test
     void aResponseThatIsLargerThanTheMemoryIsNeverRead() {
         putLargeKeys();
         var all = Operations.prefix(ByteString.EMPTY);
@@ -298,6 +328,7 @@ class LaggingKeySpaceTest {
                                 new Credentials(List.of(), Optional.empty()),
                                 "",
                                 () -> new byte[0],
+                                _ -> {},
                                 _ -> {}));
         exchange.setInfo(KeyRight.GET.info("", "team", false));
         return new KeyCaller(exchange, _ -> Reply.text(200, ""));

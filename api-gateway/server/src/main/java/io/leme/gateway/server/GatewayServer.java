@@ -13,6 +13,7 @@ import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.console.WebConsole;
 import io.leme.gateway.http.engine.ArmeriaServer;
+import io.leme.gateway.http.engine.KeyTraffic;
 import io.leme.gateway.http.filter.BrowserHeaders;
 import io.leme.gateway.http.filter.FrontProxyHandler;
 import io.leme.gateway.http.filter.HandlerChain;
@@ -43,6 +44,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -68,6 +70,7 @@ public final class GatewayServer implements AutoCloseable {
     private final KindSchemas schemas;
     private final ReadinessChecks checks;
     private final AtomicReference<Handler> handler;
+    private final CountDownLatch keysServed;
     private final ArmeriaServer port;
     private final InetSocketAddress address;
     private volatile Optional<WebConsole> console;
@@ -86,8 +89,10 @@ public final class GatewayServer implements AutoCloseable {
             KindSchemas schemas,
             ReadinessChecks checks,
             AtomicReference<Handler> handler,
+            CountDownLatch keysServed,
             ArmeriaServer port,
             MemoryBudget memory) {
+        this.keysServed = keysServed;
         this.memory = memory;
         this.settings = settings;
         this.schemas = schemas;
@@ -124,17 +129,21 @@ public final class GatewayServer implements AutoCloseable {
         var handler = new AtomicReference<>(beforeStart(checks, served));
         var memory = MemoryBudget.ofHeap(NANO_TIME);
         var certificates = ServingCertificates.of(settings);
-        Handler current = exchange -> handler.get().handle(exchange);
+        var keys = new KeyTraffic(KeyApi::isFor, new CountDownLatch(1));
+        Handler current = KeyApi.across(keys.served(), exchange -> handler.get().handle(exchange));
         var port =
                 ArmeriaServer.start(
                         listen,
                         certificates.current(),
                         settings.serving(),
-                        BrowserHeaders.around(current, settings.serving().browsers()),
-                        memory);
+                        BrowserHeaders.around(
+                                current, settings.serving().browsers(), KeyApi::isFor),
+                        memory,
+                        keys);
         LOG.info("The gateway listens on {}", port.address());
 
-        var server = new GatewayServer(settings, served, checks, handler, port, memory);
+        var server =
+                new GatewayServer(settings, served, checks, handler, keys.served(), port, memory);
         server.closer.add(certificates.follow(port::updateTls));
         return server;
     }
@@ -236,7 +245,9 @@ public final class GatewayServer implements AutoCloseable {
                         caches::indexProgress,
                         api.controllers().remote()::states));
         RequestLimits limits = settings.serving().limits();
-        var flows = new FlowControl(limits.seats(), limits.seatWait(), metrics.flows());
+        var flows =
+                new FlowControl(
+                        limits.seats(), limits.seatWait(), memory.totalBytes(), metrics.flows());
         boolean maintains = settings.api().activity().maintains();
         var flowConfig =
                 closer.add(FlowConfigController.start(catalog.get(), flows, WALL_CLOCK, maintains));
@@ -259,6 +270,7 @@ public final class GatewayServer implements AutoCloseable {
         handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
         // Only now, because the port would otherwise report ready while it refuses all else.
         checks.attach(api);
+        keysServed.countDown();
 
         api.awaitReady();
         ready.set(true);
@@ -399,6 +411,7 @@ public final class GatewayServer implements AutoCloseable {
                         ready.getAndSet(false)
                                 ? settings.serving().shutdown().delay()
                                 : Duration.ZERO);
+        keysServed.countDown();
         try {
             port.close();
         } finally {

@@ -101,6 +101,7 @@ record KeyWiring(KeyApi api, Gateways gateways) {
                         filters,
                         handler -> HandlerChain.authenticated(handler, parts, writer),
                         handler -> HandlerChain.recheck(handler, parts, schemas.features())),
-                gateways);
+                gateways,
+                parts.rules()::isConfirmed);
     }
 }

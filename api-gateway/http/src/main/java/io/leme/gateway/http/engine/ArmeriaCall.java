@@ -57,7 +57,10 @@ record ArmeriaCall(
                 new Credentials(TlsTermination.clientCertificates(context), token()),
                 context.remoteAddress().toString(),
                 body,
-                check -> RevocationWatch.add(context, check));
+                check -> RevocationWatch.add(context, check),
+                task -> {
+                    var _ = context.log().whenComplete().thenRun(task);
+                });
     }
 
     private static String queryOf(String target) {

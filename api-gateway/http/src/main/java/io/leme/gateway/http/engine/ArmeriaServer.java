@@ -27,6 +27,7 @@ import io.leme.machinery.meta.status.ApiStatus;
 import io.leme.machinery.meta.status.RouteErrors;
 import io.leme.machinery.meta.status.StatusDetails;
 import io.leme.machinery.meta.status.StatusReason;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -35,8 +36,10 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -87,6 +90,10 @@ public final class ArmeriaServer implements AutoCloseable {
     private final ArmeriaService service;
     private final ExecutorService workers;
 
+    /// The sockets that stop listening before the drain, as in kube-apiserver, so that clients who
+    /// are sent away go to another gateway. Armeria would close them last.
+    private final Set<Channel> listeners;
+
     private final EventLoopGroup eventLoops;
     private final TlsTermination tls;
     private volatile TlsSettings currentTls;
@@ -96,8 +103,10 @@ public final class ArmeriaServer implements AutoCloseable {
             ArmeriaService service,
             ExecutorService workers,
             EventLoopGroup eventLoops,
+            Set<Channel> listeners,
             TlsTermination tls,
             TlsSettings currentTls) {
+        this.listeners = listeners;
         this.server = server;
         this.service = service;
         this.workers = workers;
@@ -115,13 +124,14 @@ public final class ArmeriaServer implements AutoCloseable {
             TlsSettings settings,
             ServingSettings serving,
             Handler handler,
-            MemoryBudget memory)
+            MemoryBudget memory,
+            KeyTraffic keys)
             throws IOException {
         var tls = new TlsTermination(settings, serving.connections().tls());
         ExecutorService workers =
                 Executors.newThreadPerTaskExecutor(
                         Thread.ofVirtual().name("request-", 0).factory());
-        var service = new ArmeriaService(handler, workers, memory.requests(), serving);
+        var service = new ArmeriaService(handler, workers, memory.requests(), serving, keys);
         EventLoopGroup eventLoops = EventLoopGroups.newEventLoopGroup(EVENT_LOOPS, "http");
         ServerBuilder builder =
                 Server.builder()
@@ -129,7 +139,17 @@ public final class ArmeriaServer implements AutoCloseable {
                         .maxNumConnections(
                                 maxConnections(
                                         memory.totalBytes(), ProcessMetric.maxFileDescriptors()));
-        configure(builder, tls, service, eventLoops);
+        Set<Channel> listeners = ConcurrentHashMap.newKeySet();
+        builder.childChannelPipelineCustomizer(pipeline -> {
+            if (!serving.shutdown().sendRetryAfter()) {
+                listeners.add(pipeline.channel().parent());
+            }
+            if (!keys.isServed()) {
+                pipeline.addFirst(new PrefaceDelay(keys));
+            }
+            tls.install(pipeline);
+        });
+        configure(builder, service, eventLoops);
         configure(builder, serving.connections());
         Server server = builder.build();
         try {
@@ -143,7 +163,7 @@ public final class ArmeriaServer implements AutoCloseable {
             }
             throw new IOException("can't listen on " + address + ": " + e.getCause(), e);
         }
-        return new ArmeriaServer(server, service, workers, eventLoops, tls, settings);
+        return new ArmeriaServer(server, service, workers, eventLoops, listeners, tls, settings);
     }
 
     /// Replaces the certificates for new connections. Open connections keep theirs.
@@ -165,6 +185,7 @@ public final class ArmeriaServer implements AutoCloseable {
 
     @Override
     public void close() {
+        listeners.forEach(each -> each.close().awaitUninterruptibly());
         service.drain();
         awaitClosed(server.stop());
         workers.shutdownNow();
@@ -210,12 +231,8 @@ public final class ArmeriaServer implements AutoCloseable {
     }
 
     private static void configure(
-            ServerBuilder builder,
-            TlsTermination tls,
-            ArmeriaService service,
-            EventLoopGroup eventLoops) {
-        builder.childChannelPipelineCustomizer(tls::install)
-                .workerGroup(eventLoops, false)
+            ServerBuilder builder, ArmeriaService service, EventLoopGroup eventLoops) {
+        builder.workerGroup(eventLoops, false)
                 .maxRequestLength(MAX_READ_BYTES)
                 .requestTimeout(Duration.ZERO)
                 .requestAutoAbortDelay(LATE_BODY_WAIT)

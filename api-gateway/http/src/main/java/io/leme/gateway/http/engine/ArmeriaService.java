@@ -23,12 +23,14 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
 import io.leme.gateway.http.StatusReply;
 import io.leme.gateway.http.engine.WatchWriteBatcher.WatchWriteScheduler;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.RequestPool;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.List;
@@ -67,9 +69,15 @@ final class ArmeriaService implements HttpService {
     private final RequestDrain drain = new RequestDrain();
     private final Map<EventLoop, WatchWriteScheduler> writeSchedulers = new ConcurrentHashMap<>();
     private final ServingSettings settings;
+    private final KeyTraffic keys;
 
     ArmeriaService(
-            Handler handler, Executor workers, RequestPool memory, ServingSettings settings) {
+            Handler handler,
+            Executor workers,
+            RequestPool memory,
+            ServingSettings settings,
+            KeyTraffic keys) {
+        this.keys = keys;
         this.settings = settings;
         this.memory = memory;
         this.handler = handler;
@@ -79,16 +87,23 @@ final class ArmeriaService implements HttpService {
 
     @Override
     public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
+        Channel channel = context.log().partial().channel();
+        if (channel != null) {
+            PrefaceDelay.end(channel);
+        }
         if (context.sessionProtocol().isMultiplex() && !admitHttp2(context)) {
             return HttpResponse.of(HttpStatus.HTTP_VERSION_NOT_SUPPORTED);
         }
-        if (!drain.enter() && !isProbe(context.path())) {
+        var call = ArmeriaCall.of(context, request, memory);
+        boolean awaited = drain.enter() || isProbe(context.path());
+        if (!awaited) {
             drain.leave();
             var _ = context.initiateConnectionShutdown();
-            return shuttingDown();
+            if (!keys.includes().test(call.request())) {
+                return shuttingDown();
+            }
         }
-        var call = ArmeriaCall.of(context, request, memory);
-        Runnable start = () -> workers.execute(() -> answerOrFail(call));
+        Runnable start = () -> workers.execute(() -> answerOrFail(call, awaited));
         boolean grpc = isGrpc(request.headers());
         if (grpc) {
             call.body().readAhead();
@@ -131,7 +146,9 @@ final class ArmeriaService implements HttpService {
     /// Responses to writes are complete, so that header and body are sent together.
     @Override
     public ExchangeType exchangeType(RoutingContext context) {
-        if (isGrpc(context.headers()) && GrpcProtocol.isStreaming(context.path())) {
+        if (isGrpc(context.headers())
+                ? GrpcProtocol.isStreaming(context.path())
+                : GrpcProtocol.isJsonStreaming(context.path())) {
             return ExchangeType.BIDI_STREAMING;
         }
         return switch (context.method()) {
@@ -148,7 +165,7 @@ final class ArmeriaService implements HttpService {
                 : HttpService.super.as(type);
     }
 
-    /// Refuses new requests, ends all streams, and waits for the other requests.
+    /// Refuses new requests except for keys, ends all streams, and waits for the other requests.
     void drain() {
         drain.drain(settings.shutdown());
         upgrades.stop();
@@ -168,17 +185,22 @@ final class ArmeriaService implements HttpService {
     }
 
     /// The drain waits for a request until its reply is sent, or turns out to be a stream.
-    private void answerOrFail(ArmeriaCall call) {
-        boolean awaited = true;
+    private void answerOrFail(ArmeriaCall call, boolean counted) {
+        boolean awaited = counted;
         CompletableFuture<?> sent = SENT;
         try {
+            Request request = call.request();
             Reply reply =
-                    RequestMemory.with(
-                            call.memory(), () -> handler.handle(new Exchange(call.request())));
+                    RequestMemory.with(call.memory(), () -> handler.handle(new Exchange(request)));
             call.body().release();
-            if (reply instanceof Reply.Stream || reply instanceof Reply.Upgrade) {
+            if (awaited && (reply instanceof Reply.Stream || reply instanceof Reply.Upgrade)) {
                 awaited = false;
                 drain.leave();
+            }
+            if (reply instanceof Reply.Stream
+                    && keys.includes().test(request)
+                    && !request.path().startsWith(GrpcProtocol.HEALTH)) {
+                StreamLimit.exempt(call.context(), settings.connections().maxStreams());
             }
             sent = answer(call, reply);
         } catch (Throwable e) {
@@ -205,7 +227,13 @@ final class ArmeriaService implements HttpService {
         boolean head = call.http().method() == HttpMethod.HEAD;
         return switch (reply) {
             case Reply.Full _, Reply.Chunked _ when head -> {
-                call.response().complete(HttpResponse.of(headers(reply), HttpData.empty()));
+                var headers = headers(reply).toBuilder();
+                if (reply instanceof Reply.Full full) {
+                    headers.contentLength(full.body().length);
+                } else {
+                    headers.contentLengthUnknown();
+                }
+                call.response().complete(HttpResponse.of(headers.build()));
                 yield SENT;
             }
             case Reply.Full full -> {

@@ -32,7 +32,8 @@ public final class LocalPageServer implements AutoCloseable {
                         handler,
                         Thread::startVirtualThread,
                         memory.requests(),
-                        ServingSettings.STANDARD);
+                        ServingSettings.STANDARD,
+                        KeyTraffic.NONE);
         server =
                 Server.builder()
                         .http(new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), port))

@@ -4,7 +4,9 @@ import io.leme.gateway.config.BrowserSettings;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /// Adds `Strict-Transport-Security` and the fields of cross-origin resource sharing, with the
@@ -18,18 +20,22 @@ public final class BrowserHeaders implements Handler {
 
     private final String directives;
     private final List<Pattern> origins;
+    private final Predicate<Request> isForKeys;
     private final Handler next;
 
-    private BrowserHeaders(BrowserSettings settings, Handler next) {
+    private BrowserHeaders(BrowserSettings settings, Predicate<Request> isForKeys, Handler next) {
+        this.isForKeys = isForKeys;
         this.directives = String.join("; ", settings.transportSecurity());
         this.origins = settings.allowedOrigins();
         this.next = next;
     }
 
-    public static Handler around(Handler next, BrowserSettings settings) {
+    /// @param isForKeys whether a request also has conditions, and a response revisions
+    public static Handler around(
+            Handler next, BrowserSettings settings, Predicate<Request> isForKeys) {
         return settings.transportSecurity().isEmpty() && settings.allowedOrigins().isEmpty()
                 ? next
-                : new BrowserHeaders(settings, next);
+                : new BrowserHeaders(settings, isForKeys, next);
     }
 
     @Override
@@ -42,14 +48,20 @@ public final class BrowserHeaders implements Handler {
                 exchange.request().method().equals("OPTIONS")
                         ? new Reply.Full(Reply.NO_CONTENT, List.of(), new byte[0])
                         : next.handle(exchange);
+        boolean keys = isForKeys.test(exchange.request());
         return secured(reply)
                 .with("access-control-allow-origin", origin)
                 .with("access-control-allow-methods", "POST, GET, OPTIONS, PUT, DELETE, PATCH")
                 .with(
                         "access-control-allow-headers",
                         "Content-Type, Content-Length, Accept-Encoding, X-CSRF-Token,"
-                                + " Authorization, X-Requested-With, If-Modified-Since")
-                .with("access-control-expose-headers", "Date")
+                                + " Authorization, X-Requested-With, If-Modified-Since"
+                                + (keys
+                                        ? ", If-Match, If-None-Match, Last-Event-ID, Leme-Namespace"
+                                        : ""))
+                .with(
+                        "access-control-expose-headers",
+                        keys ? "Date, ETag, Leme-Revision, Leme-Lease, Retry-After" : "Date")
                 .with("access-control-allow-credentials", "true");
     }
 

@@ -3,8 +3,10 @@ package io.leme.gateway.http.filter;
 import io.leme.common.syntax.GoDuration;
 import io.leme.gateway.config.RequestLimits;
 import io.leme.gateway.http.Exchange;
+import io.leme.gateway.http.GrpcProtocol;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -13,7 +15,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
 
 /// Cancels requests that take too long: after the client's `timeout` parameter, and after the
-/// configured time at most.
+/// configured time at most. A request for keys also ends with its gRPC deadline and when its client
+/// leaves, because a write that was sent later could replace the client's next one.
 ///
 /// Threads: a timer thread interrupts the request's thread, whose blocking call then fails, and the
 /// response is 504. Long-running requests, such as watches and logs, are exempt; a watch gets a
@@ -37,6 +40,9 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
 
         RequestDeadlines.Deadline deadline = deadlines.start(limit(exchange).toNanos());
         try {
+            if (exchange.info().payload() == RequestInfo.Payload.KEYS) {
+                exchange.request().abandoned().accept(deadline::interrupt);
+            }
             return next.handle(exchange);
         } catch (RuntimeException e) {
             if (deadline.isMissed()) {
@@ -66,7 +72,10 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
     }
 
     private Duration limit(Exchange exchange) {
-        Duration longest = limits.timeout();
+        Duration longest =
+                GrpcProtocol.timeout(exchange.request())
+                        .filter(each -> each.compareTo(limits.timeout()) < 0)
+                        .orElse(limits.timeout());
         String text = exchange.request().query().text("timeout");
         if (text.isEmpty()) {
             return longest;

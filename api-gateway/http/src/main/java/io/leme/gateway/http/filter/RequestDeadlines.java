@@ -47,7 +47,8 @@ final class RequestDeadlines implements AutoCloseable {
             this.nanos = nanos;
         }
 
-        private synchronized void interrupt() {
+        /// Makes the request miss its deadline now, unless it has ended.
+        synchronized void interrupt() {
             if (!ended) {
                 missed = true;
                 worker.interrupt();

@@ -67,6 +67,16 @@ public final class RuleFreshness implements AutoCloseable {
         return age < maxAgeNanos;
     }
 
+    /// Whether requests that need the rules can be served now, or after a short wait.
+    public boolean isConfirmed() {
+        try {
+            return awaitFresh(Duration.ofSeconds(2));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     /// @return false after the timeout, and at once if too many callers wait
     boolean awaitFresh(Duration timeout) throws InterruptedException {
         long left = timeout.toNanos();

@@ -19,13 +19,17 @@ public final class VersionHandler implements Handler {
     /// it.
     public static final String VERSION = "v" + KubernetesRelease.NEWEST + ".0+leme";
 
+    /// The release of etcd whose API is served. Clients of its JSON API choose their paths by it.
+    public static final String ETCD_VERSION = "3.7.0";
+
     private static final String MAJOR = "1";
 
     private final byte[] pretty;
     private final byte[] compact;
 
     public VersionHandler(Features features) {
-        ObjectNode version = info(features);
+        ObjectNode version =
+                info(features).put("etcdserver", ETCD_VERSION).put("etcdcluster", ETCD_VERSION);
         this.pretty = JsonText.pretty(version);
         this.compact = JsonText.line(JsonText.compact(version));
     }

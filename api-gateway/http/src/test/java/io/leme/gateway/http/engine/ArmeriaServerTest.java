@@ -44,7 +44,8 @@ class ArmeriaServerTest {
                         before,
                         ServingSettings.STANDARD,
                         _ -> Reply.text(200, "fine"),
-                        MemoryBudget.ofHeap(System::nanoTime))) {
+                        MemoryBudget.ofHeap(System::nanoTime),
+                        KeyTraffic.NONE)) {
             assertThat(greeting(server.address())).isEqualTo(expected(before));
 
             server.updateTls(after);

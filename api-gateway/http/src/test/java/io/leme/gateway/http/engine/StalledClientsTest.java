@@ -70,7 +70,8 @@ class StalledClientsTest {
                         new TlsSettings(List.of(own.certificate()), own.key(), List.of(), Map.of()),
                         ServingSettings.STANDARD,
                         this::answer,
-                        budget);
+                        budget,
+                        KeyTraffic.NONE);
         tls = SSLContext.getInstance("TLS");
         tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
     }

@@ -53,6 +53,17 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
             ShutdownSettings shutdown,
             Handler handler)
             throws IOException {
+        return open(port, tls, connections, shutdown, handler, KeyTraffic.NONE);
+    }
+
+    static TestPort open(
+            int port,
+            TlsSettings tls,
+            ConnectionSettings connections,
+            ShutdownSettings shutdown,
+            Handler handler,
+            KeyTraffic keys)
+            throws IOException {
         var serving =
                 new ServingSettings(
                         connections,
@@ -66,7 +77,12 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         return new TestPort(
                 ArmeriaServer.start(
-                        address, tls, serving, handler, MemoryBudget.ofHeap(System::nanoTime)));
+                        address,
+                        tls,
+                        serving,
+                        handler,
+                        MemoryBudget.ofHeap(System::nanoTime),
+                        keys));
     }
 
     static Identity identity(Path folder, String name) {
@@ -132,7 +148,7 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
                 .build();
     }
 
-    private static SSLContext context() throws GeneralSecurityException {
+    static SSLContext context() throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
         context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
         return context;

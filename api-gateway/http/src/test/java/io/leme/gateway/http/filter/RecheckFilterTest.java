@@ -96,7 +96,8 @@ class RecheckFilterTest {
                         sent.credentials(),
                         sent.remote(),
                         sent.body(),
-                        check -> closed.set(check.status() == RevocationCheck.Status.REVOKED));
+                        check -> closed.set(check.status() == RevocationCheck.Status.REVOKED),
+                        sent.abandoned());
         var _ = handle(new Exchange(request), new Reply.Upgrade(List.of(), _ -> {}));
         decisions = user -> user.equals("jane") ? ALLOWED : REFUSED;
 

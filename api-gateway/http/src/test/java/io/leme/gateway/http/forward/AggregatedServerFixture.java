@@ -240,6 +240,7 @@ abstract class AggregatedServerFixture extends EngineFixture {
                                 new Credentials(List.of(), Optional.empty()),
                                 "/127.0.0.7:5",
                                 () -> body.getBytes(StandardCharsets.UTF_8),
+                                _ -> {},
                                 _ -> {}));
         exchange.setInfo(RequestInfoParser.parse(method, path, Query.parse("")));
         exchange.setUser(user);

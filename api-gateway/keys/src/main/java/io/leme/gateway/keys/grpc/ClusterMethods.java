@@ -4,6 +4,7 @@ import com.google.protobuf.MessageLite;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
 import io.leme.gateway.http.Request;
+import io.leme.gateway.http.probe.VersionHandler;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.meta.format.NameRules;
@@ -22,9 +23,6 @@ import java.util.TreeSet;
 /// What etcd's clients ask about the cluster. The gateways are its members, and each is its own
 /// leader. All administration is refused.
 record ClusterMethods(Gateways gateways, GatewayHeaders headers) {
-    /// The release of etcd whose API is served.
-    private static final String VERSION = "3.7.0";
-
     /// Answers a method that needs no key space.
     MessageLite answer(Request request) {
         return switch (request.path()) {
@@ -56,7 +54,7 @@ record ClusterMethods(Gateways gateways, GatewayHeaders headers) {
         long bytes = keys.usage().bytes();
         return StatusResponse.newBuilder()
                 .setHeader(header)
-                .setVersion(VERSION)
+                .setVersion(VersionHandler.ETCD_VERSION)
                 .setLeader(header.getMemberId())
                 .setRaftTerm(GatewayHeaders.TERM)
                 .setRaftIndex(header.getRevision())

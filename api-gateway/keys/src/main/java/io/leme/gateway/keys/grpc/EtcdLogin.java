@@ -32,9 +32,13 @@ record EtcdLogin(String namespace, String password) {
                 request.getPassword().strip());
     }
 
-    /// A token that [#token] has not made is a bearer token.
+    /// A token that [#token] has not made is a bearer token. As in etcd, it may also be in
+    /// `authorization`, without a scheme.
     static EtcdLogin of(Request request) {
         String token = request.header("token");
+        if (token.isEmpty() && !request.header("authorization").contains(" ")) {
+            token = request.header("authorization");
+        }
         int end = token.startsWith(TOKEN_PREFIX) ? token.indexOf(':', TOKEN_PREFIX.length()) : -1;
         if (end < 0) {
             return token.isEmpty() ? NONE : new EtcdLogin("", token);

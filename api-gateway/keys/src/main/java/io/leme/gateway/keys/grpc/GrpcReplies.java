@@ -38,8 +38,12 @@ final class GrpcReplies {
 
     /// The response of a call that has to wait for it.
     static Reply pending(OpenCall call, OpenCall.Work<MessageLite> response) {
-        return CallSource.pending(
-                call, () -> of(response.run()), failure -> failure(List.of(), etcd(failure)));
+        return CallSource.pending(call, () -> of(response.run()), GrpcReplies::failure);
+    }
+
+    /// @param failure a [StoreException] or an [ApiException]
+    static Reply.Full failure(RuntimeException failure) {
+        return failure(List.of(), etcd(failure));
     }
 
     static Reply stream(OpenCall call, CallSource.Writer responses) {
@@ -55,7 +59,9 @@ final class GrpcReplies {
                     @Override
                     public List<HttpField> end(
                             Optional<RuntimeException> failure, Reply.Sink sink) {
-                        return failure.map(each -> trailers(resumable(etcd(each)))).orElse(OK);
+                        Request request = call.caller().exchange().request();
+                        return failure.map(each -> trailers(resumable(etcd(each), request)))
+                                .orElse(OK);
                     }
                 });
     }
@@ -63,7 +69,7 @@ final class GrpcReplies {
     /// Notes the status of a call that has failed, and returns the failure as the filters record
     /// it.
     static ApiException noted(Exchange exchange, StoreException failure) {
-        trailers(shown(failure))
+        trailers(resumable(shown(failure), exchange.request()))
                 .forEach(field -> exchange.addResponseField(field.name(), field.value()));
         return KeyErrors.status(failure);
     }
@@ -94,13 +100,18 @@ final class GrpcReplies {
                     KeyErrors.rejected(
                             ErrorCode.INVALID_ARGUMENT, "etcdserver: user name is empty"));
         }
-        StoreException failure = etcd(reply.code(), message(full));
-        return failure(
-                fields, GrpcProtocol.isStreaming(request.path()) ? resumable(failure) : failure);
+        return failure(fields, resumable(etcd(reply.code(), message(full)), request));
     }
 
-    /// Go's client gives a watch up unless its stream has ended as unavailable.
-    private static StoreException resumable(StoreException failure) {
+    /// Go's client gives a watch up unless its stream has ended as unavailable, and also after "no
+    /// leader", which etcd says only to a client that has asked for that.
+    private static StoreException resumable(StoreException failure, Request request) {
+        if (!GrpcProtocol.isStreaming(request.path())) {
+            return failure;
+        }
+        if (failure.is(ErrorReason.NO_LEADER) && !request.header("hasleader").equals("true")) {
+            return KeyErrors.rejected(ErrorCode.UNAVAILABLE, "the store is not available");
+        }
         return failure.is(ErrorReason.TOO_MANY_REQUESTS)
                 ? KeyErrors.rejected(ErrorCode.UNAVAILABLE, "the gateway is busy")
                 : failure;
@@ -115,7 +126,8 @@ final class GrpcReplies {
                 new byte[0]);
     }
 
-    private static StoreException etcd(RuntimeException failure) {
+    /// @param failure a [StoreException] or an [ApiException]
+    static StoreException etcd(RuntimeException failure) {
         return failure instanceof ApiException api
                 ? etcd(api.status().code(), api.status().message())
                 : shown((StoreException) failure);
@@ -163,7 +175,7 @@ final class GrpcReplies {
 
     /// gRPC numbers its codes in the order of [ErrorCode], from 1.
     @SuppressWarnings("EnumOrdinal")
-    private static List<HttpField> trailers(StoreException failure) {
+    static List<HttpField> trailers(StoreException failure) {
         var text = new StringBuilder();
         for (byte each : failure.text().getBytes(StandardCharsets.UTF_8)) {
             text.append(

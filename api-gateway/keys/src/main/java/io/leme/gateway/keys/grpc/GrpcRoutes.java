@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// Selects the method of a gRPC call, and its namespace.
@@ -33,9 +34,12 @@ public final class GrpcRoutes implements Handler {
 
     private final KeyFilters filters;
     private final ClusterMethods cluster;
+    private final HealthMethods health;
     private final Map<String, GrpcMethod> methods = new HashMap<>();
 
-    public GrpcRoutes(KeyFilters filters, Gateways gateways) {
+    /// @param isHealthy whether the gateway is in touch with its store; may wait briefly
+    public GrpcRoutes(KeyFilters filters, Gateways gateways, BooleanSupplier isHealthy) {
+        this.health = new HealthMethods(isHealthy);
         var headers = new GatewayHeaders(gateways);
         this.filters = filters;
         this.cluster = new ClusterMethods(gateways, headers);
@@ -60,6 +64,9 @@ public final class GrpcRoutes implements Handler {
         Request request = received.request();
         if (request.path().equals("/etcdserverpb.Auth/Authenticate")) {
             return authenticate(request);
+        }
+        if (request.path().startsWith(GrpcProtocol.HEALTH)) {
+            return health.answer(request);
         }
         EtcdLogin login = EtcdLogin.of(request);
         var exchange = new Exchange(login.applyTo(request));

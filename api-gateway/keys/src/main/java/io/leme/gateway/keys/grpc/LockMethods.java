@@ -79,7 +79,7 @@ record LockMethods(GatewayHeaders headers) {
     private Reply lock(LockRequest request, NamespaceKeys keys, KeyCaller caller) {
         var lock = new KeyLock(keys, caller, request.getName());
         KeyLock.Ticket ticket =
-                lock.join(session(request.getLease(), keys, caller), ByteString.EMPTY);
+                lock.join(session(request.getLease(), keys, caller), ByteString.EMPTY, true);
         return whenHeld(
                 lock,
                 ticket,
@@ -94,7 +94,7 @@ record LockMethods(GatewayHeaders headers) {
     private Reply campaign(CampaignRequest request, NamespaceKeys keys, KeyCaller caller) {
         var lock = new KeyLock(keys, caller, request.getName());
         long lease = session(request.getLease(), keys, caller);
-        KeyLock.Ticket ticket = lock.join(lease, request.getValue());
+        KeyLock.Ticket ticket = lock.join(lease, request.getValue(), true);
         var leader =
                 LeaderKey.newBuilder()
                         .setName(request.getName())

@@ -1,7 +1,11 @@
 package io.leme.gateway.keys.rest;
 
+import static io.leme.gateway.keys.rest.RestConditions.etag;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.StoreException;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
@@ -14,9 +18,6 @@ import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.meta.status.GoText;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.DeleteRangeRequest;
@@ -26,8 +27,6 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
-import io.leme.wire.rpc.TxnResponse;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -59,13 +58,13 @@ record RestKeys(RestTarget target, Request request) {
                     }
                     case "PUT" ->
                             new KeyRequest(
-                                    key.map(KeyRight.UPDATE::on).orElse(KeyRight.UPDATE),
+                                    toWrite(KeyRight.UPDATE, key.orElse(ByteString.EMPTY)),
                                     (keys, caller) ->
                                             put(key.orElse(ByteString.EMPTY), keys, caller));
                     case "DELETE" ->
                             key.map(each ->
                                             new KeyRequest(
-                                                    KeyRight.DELETE.on(each),
+                                                    toWrite(KeyRight.DELETE, each),
                                                     (keys, caller) -> delete(each, keys, caller)))
                                     .orElse(
                                             new KeyRequest(
@@ -98,18 +97,12 @@ record RestKeys(RestTarget target, Request request) {
         if (kv.getLease() != 0) {
             exchange.addResponseField("leme-lease", Long.toHexString(kv.getLease()));
         }
-        String tag = etag(kv.getModRevision());
-        for (String wanted : request.headers("if-match")) {
-            if (!wanted.equals("*") && revision(wanted) != kv.getModRevision()) {
-                throw failedCondition(key, Optional.of(kv.getModRevision()), caller);
-            }
-        }
         Reply reply =
-                request.header("if-none-match").contains(tag)
+                RestConditions.of(request).isNotModified(kv, caller)
                         ? new Reply.Full(NOT_MODIFIED, List.of(), new byte[0])
                         : Reply.of(
                                 Reply.OK, "application/octet-stream", kv.getValue().toByteArray());
-        return reply.with("etag", tag);
+        return reply.with("etag", etag(kv.getModRevision()));
     }
 
     /// All pages are read at the revision of the first.
@@ -163,7 +156,7 @@ record RestKeys(RestTarget target, Request request) {
     /// A put with a time to live gets a lease of its own, and releases that of the put before it.
     private Reply put(ByteString key, NamespaceKeys keys, KeyCaller caller) {
         target.allow("key", "ttl", "lease");
-        List<Compare> conditions = conditions(key);
+        RestConditions conditions = RestConditions.of(request);
         byte[] value = request.body().get();
         RequestMemory.charge((long) COPIES * value.length);
         var put =
@@ -173,19 +166,14 @@ record RestKeys(RestTarget target, Request request) {
         if (target.ttlSeconds().isEmpty()) {
             long lease = target.lease();
             return written(
-                    write(
-                            key,
-                            Operations.of(put.setLease(lease).build()),
-                            conditions,
-                            keys,
-                            caller),
+                    conditions.write(key, Operations.of(put.setLease(lease).build()), keys, caller),
                     lease,
                     0);
         }
         long seconds = target.ttlSeconds().orElseThrow();
         // A put that fails its condition must not renew anything.
         Optional<Reply> renewed =
-                conditions.isEmpty() ? renew(put, seconds, keys, caller) : Optional.empty();
+                RestConditions.isIn(request) ? Optional.empty() : renew(put, seconds, keys, caller);
         if (renewed.isPresent()) {
             return renewed.get();
         }
@@ -195,9 +183,15 @@ record RestKeys(RestTarget target, Request request) {
         try {
             put.setLease(granted.getID()).setPrevKv(true);
             NamespaceKeys.Result result =
-                    write(key, Operations.of(put.build()), conditions, keys, caller);
+                    conditions.write(key, Operations.of(put.build()), keys, caller);
             unused = result.response().getResponsePut().getPrevKv().getLease();
             return written(result, granted.getID(), granted.getTTL());
+        } catch (StoreException failure) {
+            if (failure.family() == ErrorFamily.UNKNOWN_OUTCOME) {
+                // The put may still arrive, and a revocation would then delete its key.
+                unused = 0;
+            }
+            throw failure;
         } finally {
             keys.leases().release(unused);
         }
@@ -240,7 +234,7 @@ record RestKeys(RestTarget target, Request request) {
         target.allow("key");
         var delete = DeleteRangeRequest.newBuilder().setKey(key).setPrevKv(true).build();
         NamespaceKeys.Result result =
-                write(key, Operations.of(delete), conditions(key), keys, caller);
+                RestConditions.of(request).write(key, Operations.of(delete), keys, caller);
         result.response()
                 .getResponseDeleteRange()
                 .getPrevKvsList()
@@ -271,7 +265,7 @@ record RestKeys(RestTarget target, Request request) {
     private Reply deletePrefix(NamespaceKeys keys, KeyCaller caller) {
         target.allow("prefix", "all");
         ByteString prefix = target.bytes("prefix").orElse(ByteString.EMPTY);
-        if (!conditions(prefix).isEmpty()) {
+        if (RestConditions.isIn(request)) {
             throw ApiErrors.badRequest("the deletion of several keys takes no condition");
         }
         boolean all = target.flag("all") && !target.bytes("all").orElseThrow().isEmpty();
@@ -302,77 +296,10 @@ record RestKeys(RestTarget target, Request request) {
                                 result.response().getResponseDeleteRange().getDeleted()));
     }
 
-    private static NamespaceKeys.Result write(
-            ByteString key,
-            RequestOp write,
-            List<Compare> conditions,
-            NamespaceKeys keys,
-            KeyCaller caller) {
-        if (conditions.isEmpty()) {
-            return keys.run(write, caller);
-        }
-        var txn =
-                TxnRequest.newBuilder()
-                        .addAllCompare(conditions)
-                        .addSuccess(write)
-                        .addFailure(
-                                Operations.of(
-                                        RangeRequest.newBuilder()
-                                                .setKey(key)
-                                                .setKeysOnly(true)
-                                                .build()));
-        NamespaceKeys.Result result = keys.run(Operations.of(txn.build()), caller);
-        TxnResponse response = result.response().getResponseTxn();
-        if (response.getSucceeded()) {
-            return new NamespaceKeys.Result(response.getResponses(0), result.revision());
-        }
-        Optional<Long> current =
-                Operations.first(response.getResponses(0).getResponseRange())
-                        .map(KeyValue::getModRevision);
-        throw failedCondition(key, current, caller);
-    }
-
-    private static ApiException failedCondition(
-            ByteString key, Optional<Long> current, KeyCaller caller) {
-        current.ifPresent(revision -> caller.exchange().addResponseField("etag", etag(revision)));
-        return ApiErrors.of(
-                StatusReason.PRECONDITION_FAILED,
-                "the condition has failed: key %s %s"
-                        .formatted(
-                                GoText.quoted(key.toStringUtf8()),
-                                current.map(revision -> "is at revision " + revision)
-                                        .orElse("does not exist")));
-    }
-
-    /// A key that does not exist has the revision 0, and matches no tag.
-    private List<Compare> conditions(ByteString key) {
-        List<Compare> conditions = new ArrayList<>();
-        for (String tag : request.headers("if-match")) {
-            conditions.add(Operations.modRevision(key, Compare.CompareResult.GREATER, 0));
-            if (!tag.equals("*")) {
-                conditions.add(
-                        Operations.modRevision(key, Compare.CompareResult.EQUAL, revision(tag)));
-            }
-        }
-        for (String tag : request.headers("if-none-match")) {
-            conditions.add(
-                    tag.equals("*")
-                            ? Operations.modRevision(key, Compare.CompareResult.EQUAL, 0)
-                            : Operations.modRevision(
-                                    key, Compare.CompareResult.NOT_EQUAL, revision(tag)));
-        }
-        return conditions;
-    }
-
-    private static long revision(String tag) {
-        return RestTarget.whole(tag.replaceFirst("^\"(.*)\"$", "$1"))
-                .orElseThrow(() ->
-                        ApiErrors.badRequest(
-                                "a condition must be * or one revision such as \"7\", not "
-                                        + GoText.quoted(tag)));
-    }
-
-    private static String etag(long revision) {
-        return "\"" + revision + "\"";
+    /// A condition compares the key, which needs the right to read it.
+    private List<KeyRight> toWrite(KeyRight right, ByteString key) {
+        return RestConditions.isIn(request)
+                ? List.of(right.on(key), KeyRight.GET.on(key))
+                : List.of(right.on(key));
     }
 }

@@ -49,7 +49,7 @@ record RestLocks(RestTarget target, Request request) {
         KeyLock.Ticket ticket;
         OpenCall call;
         try {
-            ticket = lock.join(lease, value);
+            ticket = lock.join(lease, value, wait.isPositive());
             call = lock.open(ticket);
         } catch (StoreException | ApiException failure) {
             abandon.run();

@@ -1,5 +1,6 @@
 package io.leme.gateway.keys.rest;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
@@ -23,11 +24,13 @@ import io.leme.machinery.meta.status.GoText;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// A watch as lines of JSON, or as server-sent events. The ID of such an event is its revision; all
 /// but the last event of a revision have `REVISION.N`, so that a client can resume after any of
@@ -40,6 +43,7 @@ final class RestWatch implements CallSource.Writer {
     /// Below the idle timeouts of common proxies.
     private static final long PROGRESS_NANOS = Duration.ofSeconds(15).toNanos();
 
+    private static final Set<Integer> PASSING = Set.of(429, 503, 504);
     private static final byte[] LINE_FEED = {'\n'};
 
     private final OpenCall call;
@@ -84,7 +88,6 @@ final class RestWatch implements CallSource.Writer {
         if (range.getKey().isEmpty()) {
             throw ApiErrors.badRequest("key is not provided");
         }
-        keys.requireReadable(start.revision(), caller);
         var create =
                 WatchCreateRequest.newBuilder()
                         .setKey(range.getKey())
@@ -96,6 +99,9 @@ final class RestWatch implements CallSource.Writer {
         var watch = new RestWatch(call, started.watch(), serverSent, progress, start);
         if (serverSent && start.revision() == 0) {
             watch.addProgress(started.revision());
+        } else if (!keys.isReadable(start.revision(), caller)) {
+            // The status says whether the watcher has missed what it may no longer read.
+            boolean _ = call.closeOnFailure(watch::poll);
         }
         return CallSource.stream(call, serverSent ? EVENT_STREAM : "application/x-ndjson", watch)
                 .with("leme-revision", Long.toString(started.revision()));
@@ -121,14 +127,7 @@ final class RestWatch implements CallSource.Writer {
         while (true) {
             call.send(sink, messages);
             call.await();
-            switch (call.poll().map(OpenCall.Delivery::batch).orElse(null)) {
-                case NextEvents.Events(var events, _) -> add(events);
-                case NextEvents.Compacted(long revision) ->
-                        throw ApiErrors.expired(
-                                "the events before revision %d are gone; list the keys again"
-                                        .formatted(revision));
-                case null -> {}
-            }
+            boolean _ = poll();
             if (call.now() - reported >= PROGRESS_NANOS) {
                 reported = call.now();
                 call.progress(List.of(watch)).ifPresentOrElse(this::addProgress, this::addComment);
@@ -136,13 +135,49 @@ final class RestWatch implements CallSource.Writer {
         }
     }
 
+    /// @return whether there is something to send
+    private boolean poll() throws InterruptedException {
+        switch (call.poll().map(OpenCall.Delivery::batch).orElse(null)) {
+            case NextEvents.Events(var events, _) -> add(events);
+            case NextEvents.Compacted(long revision) ->
+                    throw ApiErrors.expired(
+                            "the events before revision %d are gone; list the keys again"
+                                    .formatted(revision));
+            case null -> {}
+        }
+        return !messages.isEmpty();
+    }
+
+    /// An `EventSource` tries again after the end of a stream, but not after a status other than
+    /// 200. So a refusal that will pass is sent as the last event.
+    static Reply resumable(Request request, Reply reply) {
+        if (!(reply instanceof Reply.Full refusal)
+                || !PASSING.contains(reply.code())
+                || !request.header("accept").contains(EVENT_STREAM)
+                || !RestTarget.of(request).isSet("watch")) {
+            return reply;
+        }
+        JsonNode status;
+        try {
+            status = JsonText.parseAny(refusal.body());
+        } catch (IOException plainText) {
+            status = ApiErrors.tooManyRequests("the gateway is busy", 1).status().toJson();
+        }
+        String event = "data: " + new String(errorLine(status), StandardCharsets.UTF_8) + "\n";
+        return Reply.of(Reply.OK, EVENT_STREAM, event.getBytes(StandardCharsets.UTF_8))
+                .with("cache-control", "no-cache, private");
+    }
+
+    private static byte[] errorLine(JsonNode status) {
+        ObjectNode line = JsonNodeFactory.instance.objectNode().put("type", "ERROR");
+        return JsonText.line(JsonText.compact(line.set("status", status)));
+    }
+
     @Override
     public List<HttpField> end(Optional<RuntimeException> failure, Reply.Sink sink)
             throws InterruptedException {
         ApiException error = KeyErrors.statusOf(failure.orElseThrow());
-        ObjectNode line = JsonNodeFactory.instance.objectNode().put("type", "ERROR");
-        line.set("status", error.status().toJson());
-        boolean _ = sink.write(List.of(framed("", JsonText.line(JsonText.compact(line)))));
+        boolean _ = sink.write(List.of(framed("", errorLine(error.status().toJson()))));
         return List.of();
     }
 

@@ -3,6 +3,7 @@ package io.leme.gateway.keys.space;
 import com.google.protobuf.ByteString;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
+import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
@@ -10,6 +11,8 @@ import io.leme.gateway.keys.watch.KeyWatch;
 import io.leme.gateway.keys.watch.NextEvents;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
@@ -26,6 +29,10 @@ import java.util.OptionalLong;
 /// holds it. etcd's servers and the recipes of its clients use the same keys, so all share the
 /// queue.
 ///
+/// A client that gives a call up may make another one with the same lease, at any gateway, while
+/// the first has yet to leave the queue. So each call that waits or holds writes the key, and
+/// leaves only while its own write is the last.
+///
 /// Threads: that of the request.
 public final class KeyLock {
     private final NamespaceKeys keys;
@@ -35,9 +42,15 @@ public final class KeyLock {
     /// A key in the queue.
     ///
     /// @param revision that has created it, which is its fencing token
-    /// @param created whether this call has created it
+    /// @param written the revision at which this call has written it; 0 if it has not
     /// @param first whether it held the lock at once
-    public record Ticket(ByteString key, long revision, boolean created, boolean first) {}
+    public record Ticket(ByteString key, long revision, long written, boolean first) {
+        /// Whether the call has to remove the key if it fails. One that held the lock before the
+        /// call stays.
+        boolean isOwn() {
+            return written == revision || (written > 0 && !first);
+        }
+    }
 
     public KeyLock(NamespaceKeys keys, KeyCaller caller, ByteString name) {
         this.keys = keys;
@@ -51,46 +64,63 @@ public final class KeyLock {
 
     /// Adds a key at the end of the queue. A lease that has one keeps its place, and gets the
     /// value.
-    public Ticket join(long lease, ByteString value) {
+    ///
+    /// @param waits false if the call only asks, and leaves such a key to the one that waits with
+    ///   it
+    public Ticket join(long lease, ByteString value, boolean waits) {
         ByteString key = key(lease);
+        RequestOp put = Operations.put(key, value, lease);
         RequestOp oldest =
                 Operations.of(byCreation(RangeRequest.SortOrder.ASCEND).setKeysOnly(true).build());
         var txn =
                 TxnRequest.newBuilder()
                         .addCompare(Operations.createdAt(key, 0))
-                        .addSuccess(Operations.put(key, value, lease))
+                        .addSuccess(put)
                         .addSuccess(oldest)
                         .addFailure(Operations.get(key))
-                        .addFailure(oldest);
+                        .addFailure(oldest)
+                        .addAllFailure(waits ? List.of(put) : List.of());
         NamespaceKeys.Result result = keys.run(Operations.of(txn.build()), caller);
         TxnResponse response = result.response().getResponseTxn();
         Optional<KeyValue> present = Operations.first(response.getResponses(0).getResponseRange());
         long revision = present.map(KeyValue::getCreateRevision).orElse(result.revision());
-        if (present.isPresent() && !present.get().getValue().equals(value)) {
-            var _ = proclaim(key, revision, value, lease);
-        }
         return new Ticket(
                 key,
                 revision,
-                present.isEmpty(),
+                present.isEmpty() || waits ? result.revision() : 0,
                 response.getResponses(1).getResponseRange().getKvs(0).getCreateRevision()
                         == revision);
     }
 
-    /// Admits the wait of a key. If that is refused, the call has changed nothing.
+    /// Admits the wait of a key. If that is refused, the call leaves the queue.
     public OpenCall open(Ticket ticket) {
         try {
             return keys.open(caller);
         } catch (StoreException refused) {
-            if (ticket.created()) {
-                leave(ticket);
-            }
+            leave(ticket);
             throw refused;
         }
     }
 
     private void leave(Ticket ticket) {
-        Cleanup.attempt("leave the queue of a lock", () -> resign(ticket.key(), ticket.revision()));
+        if (!ticket.isOwn()) {
+            return;
+        }
+        var txn =
+                TxnRequest.newBuilder()
+                        .addCompare(
+                                Operations.modRevision(
+                                        ticket.key(),
+                                        Compare.CompareResult.EQUAL,
+                                        ticket.written()))
+                        .addSuccess(Operations.delete(ticket.key()));
+        // Not through this key space, which is closed when the store has been away for long.
+        RequestOp stored =
+                keys.translation().stored(Operations.of(txn.build()), keys.leases().attachable());
+        Author author = caller.author();
+        Cleanup.untilDone(
+                "leave the queue of a lock",
+                () -> keys.context().store().txn(stored.getRequestTxn(), stored, author));
     }
 
     /// Waits until a key is the oldest. A call that fails or gives up leaves the queue.
@@ -100,14 +130,16 @@ public final class KeyLock {
             throws InterruptedException {
         OptionalLong held = OptionalLong.empty();
         try {
+            if (Thread.interrupted()) {
+                throw new InterruptedException("the client has left");
+            }
             held =
-                    ticket.first()
-                            ? OptionalLong.of(ticket.revision())
+                    ticket.first() && ticket.written() > 0
+                            ? OptionalLong.of(ticket.written())
                             : awaitOlder(ticket, call, new WaitLimit(timeout));
             return held;
         } finally {
-            // A call that only asks leaves the key to the one that waits with it.
-            if (held.isEmpty() && (ticket.created() || timeout.isPositive())) {
+            if (held.isEmpty()) {
                 leave(ticket);
             }
         }
@@ -124,16 +156,23 @@ public final class KeyLock {
                                             byCreation(RangeRequest.SortOrder.DESCEND)
                                                     .setKeysOnly(true)
                                                     .setMaxCreateRevision(ticket.revision() - 1)
+                                                    .build()))
+                            .addSuccess(
+                                    Operations.of(
+                                            RangeRequest.newBuilder()
+                                                    .setKey(ticket.key())
+                                                    .setKeysOnly(true)
                                                     .build()));
-            NamespaceKeys.Result result = keys.run(Operations.of(txn.build()), caller);
-            if (!result.response().getResponseTxn().getSucceeded()) {
-                throw KeyErrors.rejected(ErrorCode.UNKNOWN, "mutex: session is expired");
-            }
+            NamespaceKeys.Result result =
+                    unlessExpired(keys.run(Operations.of(txn.build()), caller));
+            TxnResponse response = result.response().getResponseTxn();
             Optional<KeyValue> older =
-                    Operations.first(
-                            result.response().getResponseTxn().getResponses(0).getResponseRange());
+                    Operations.first(response.getResponses(0).getResponseRange());
             if (older.isEmpty()) {
-                return OptionalLong.of(result.revision());
+                long written =
+                        response.getResponses(1).getResponseRange().getKvs(0).getModRevision();
+                return OptionalLong.of(
+                        written == ticket.written() ? result.revision() : rewrite(ticket));
             }
             if (limit.isOver()) {
                 return OptionalLong.empty();
@@ -141,6 +180,25 @@ public final class KeyLock {
             awaitDeletion(
                     List.of(older.get().getKey(), ticket.key()), result.revision(), call, limit);
         }
+    }
+
+    /// @return the revision of the store
+    private long rewrite(Ticket ticket) {
+        var same =
+                PutRequest.newBuilder()
+                        .setKey(ticket.key())
+                        .setIgnoreValue(true)
+                        .setIgnoreLease(true)
+                        .build();
+        return unlessExpired(ifCreatedAt(ticket.key(), ticket.revision(), Operations.of(same)))
+                .revision();
+    }
+
+    private static NamespaceKeys.Result unlessExpired(NamespaceKeys.Result result) {
+        if (!result.response().getResponseTxn().getSucceeded()) {
+            throw KeyErrors.rejected(ErrorCode.UNKNOWN, "mutex: session is expired");
+        }
+        return result;
     }
 
     private static void awaitDeletion(

@@ -90,11 +90,16 @@ public final class NamespaceKeys implements AutoCloseable {
     /// Treats the revisions before the window of the ordinary API as compacted, unless the caller
     /// may read the history.
     public void requireReadable(long revision, KeyCaller caller) {
-        if (revision > 0
-                && revision < context.oldestRevision().getAsLong()
-                && !caller.mayReadHistory()) {
+        if (!isReadable(revision, caller)) {
             throw KeyErrors.of(ErrorReason.COMPACTED);
         }
+    }
+
+    /// @param revision 0 for the current one
+    public boolean isReadable(long revision, KeyCaller caller) {
+        return revision <= 0
+                || revision >= context.oldestRevision().getAsLong()
+                || caller.mayReadHistory();
     }
 
     public RangeResponse range(RangeRequest request, KeyCaller caller) {

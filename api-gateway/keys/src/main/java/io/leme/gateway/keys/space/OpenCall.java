@@ -53,6 +53,10 @@ public final class OpenCall implements AutoCloseable {
     private long checkedNanos;
     private boolean charged;
     private long renewed;
+
+    /// The first revision that the caller may see of the past that is being read; 0 for any.
+    private long shownFrom;
+
     private @Nullable Thread runner;
     private boolean closed;
 
@@ -235,20 +239,25 @@ public final class OpenCall implements AutoCloseable {
             return Optional.empty();
         }
         NextEvents batch = keys.feed().take(watch, this::beginRead);
+        // A watcher whose keys were quiet may resume from before what its caller may read.
+        if (batch instanceof NextEvents.Events(var events, _)
+                && !events.isEmpty()
+                && events.getFirst().revision() < shownFrom) {
+            batch = new NextEvents.Compacted(shownFrom);
+        }
+        shownFrom = 0;
         if (batch instanceof NextEvents.Compacted) {
             cancel(watch);
         }
         return Optional.of(new Delivery(watch, batch));
     }
 
-    /// @return the first revision that the caller may read
+    /// @return the first revision from which a watcher may go on
     private long beginRead(long from, long bytes) throws InterruptedException {
         reserve(bytes);
         check();
-        long oldest = keys.context().oldestRevision().getAsLong();
-        return Math.max(
-                from < oldest && caller.mayReadHistory() ? 0 : oldest,
-                keys.guard().firstWatchable(from));
+        shownFrom = keys.isReadable(from, caller) ? 0 : keys.context().oldestRevision().getAsLong();
+        return keys.guard().firstWatchable(from);
     }
 
     /// Waits briefly until the feed has reached the current revision of the store.

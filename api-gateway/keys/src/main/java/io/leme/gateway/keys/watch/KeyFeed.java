@@ -173,6 +173,10 @@ public final class KeyFeed implements AutoCloseable {
         if (run == null) {
             return Optional.empty();
         }
+        if (recent.isWatched()) {
+            // The watchers of a quiet namespace are told that the store goes on.
+            run.requestProgress();
+        }
         synchronized (this) {
             run.brokenSweeps = run.connected ? 0 : run.brokenSweeps + 1;
             if (run.brokenSweeps > MAX_BROKEN_SWEEPS) {

@@ -263,8 +263,8 @@ components:
     previous: {name: previous, in: query, description: Adds the replaced version to each event., schema: {type: boolean}}
     progress: {name: progress, in: query, description: Adds an event PROGRESS every 15 seconds., schema: {type: boolean}}
     lastEventId: {name: Last-Event-ID, in: header, description: Resumes a watch after this event; counts instead of from., schema: {type: string}}
-    ifMatch: {name: If-Match, in: header, description: 'One revision such as "7", or * for a key that exists.', schema: {type: string}}
-    ifNoneMatch: {name: If-None-Match, in: header, description: 'One revision, or * for a key that does not exist.', schema: {type: string}}
+    ifMatch: {name: If-Match, in: header, description: 'Revisions such as "7", or * for a key that exists.', schema: {type: string}}
+    ifNoneMatch: {name: If-None-Match, in: header, description: 'Revisions, or * for a key that does not exist.', schema: {type: string}}
   requestBodies:
     Value:
       content:

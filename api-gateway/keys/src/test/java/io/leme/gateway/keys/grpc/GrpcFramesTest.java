@@ -101,6 +101,7 @@ class GrpcFramesTest {
                         new Credentials(List.of(), Optional.empty()),
                         "",
                         () -> body,
+                        _ -> {},
                         _ -> {});
         return GrpcFrames.single(request, TxnRequest.parser(), GrpcFrames.LARGE);
     }

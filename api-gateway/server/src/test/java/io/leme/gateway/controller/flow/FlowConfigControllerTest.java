@@ -30,7 +30,7 @@ class FlowConfigControllerTest extends EngineFixture {
     private final Resource flowSchemas = resource(GROUP, "flowschemas");
     private final Resource levels = resource(GROUP, "prioritylevelconfigurations");
     private final RequestMetrics metrics = new RequestMetrics(() -> 0);
-    private final FlowControl flows = new FlowControl(600, Duration.ZERO, metrics.flows());
+    private final FlowControl flows = new FlowControl(600, Duration.ZERO, 0, metrics.flows());
     private final List<FlowConfigController> started = new ArrayList<>();
 
     @AfterEach

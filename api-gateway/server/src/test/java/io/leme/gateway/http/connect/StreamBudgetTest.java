@@ -174,6 +174,7 @@ class StreamBudgetTest {
                                 new Credentials(List.of(), Optional.empty()),
                                 "",
                                 () -> new byte[0],
+                                _ -> {},
                                 _ -> {}));
         exchange.setInfo(RequestInfoParser.parse("GET", parts[0], query));
         return handler.handle(exchange);

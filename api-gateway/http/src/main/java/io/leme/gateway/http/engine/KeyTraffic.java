@@ -1,0 +1,18 @@
+package io.leme.gateway.http.engine;
+
+import io.leme.gateway.http.Request;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
+
+/// The requests for keys. Their clients repeat no write that a server has refused, so the port
+/// keeps them away while the gateway starts, and serves them while it stops.
+///
+/// @param served is open once the gateway has started
+public record KeyTraffic(Predicate<Request> includes, CountDownLatch served) {
+    /// Of a port that serves no keys.
+    public static final KeyTraffic NONE = new KeyTraffic(_ -> false, new CountDownLatch(0));
+
+    boolean isServed() {
+        return served.getCount() == 0;
+    }
+}
