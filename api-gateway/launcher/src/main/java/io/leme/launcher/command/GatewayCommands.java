@@ -192,7 +192,8 @@ public final class GatewayCommands {
             --advertise-port PORT = 0  Port advertised to pods, as in k3s; 0 is --secure-port.
             --external-hostname HOST[:PORT]
                 Host in discovery and in the JWKS URL (default: --advertise-address).
-            --http2-max-streams-per-connection N = 0  Concurrent requests per connection, besides watchers and waiters of keys; 0 is 250.
+            --http2-max-streams-per-connection N = 0
+                Concurrent requests per connection, besides watchers and waiters of keys; 0 is 250.
             --disable-http2-serving  Serve only HTTP/1.1.
             --goaway-chance FRACTION = 0
                 Probability, up to 0.02, that an HTTP/2 client is told to reconnect after a request.

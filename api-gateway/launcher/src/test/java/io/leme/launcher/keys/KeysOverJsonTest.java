@@ -96,16 +96,16 @@ class KeysOverJsonTest {
             quoteCharacter = '`',
             textBlock =
                     """
-                    bob-token  | kv/put          | {'key': 'YQ=='} | 403 | etcdserver: permission denied
-                    bob-token  | watch           | {}              | 403 | etcdserver: permission denied
-                    wrong      | kv/range        | {'key': 'YQ=='} | 401 | etcdserver: invalid auth token
-                    wrong      | watch           | {}              | 401 | etcdserver: invalid auth token
-                    ``         | kv/range        | {'key': 'YQ=='} | 400 | etcdserver: user name is empty
-                    root-token | kv/put          | {'key': 'a?'}   | 400 | invalid value for field key
-                    root-token | watch           | {               | 400 | invalid JSON at line 1
-                    root-token | kv/put          | {}              | 400 | etcdserver: key is not provided
-                    root-token | auth/user/add   | {}              | 403 | etcdserver: permission denied
-                    root-token | kv/nonsense     | {}              | 404 | Not Found
+                    bob-token | kv/put | {'key': 'YQ=='} | 403 | etcdserver: permission denied
+                    bob-token | watch | {} | 403 | etcdserver: permission denied
+                    wrong | kv/range | {'key': 'YQ=='} | 401 | etcdserver: invalid auth token
+                    wrong | watch | {} | 401 | etcdserver: invalid auth token
+                    `` | kv/range | {'key': 'YQ=='} | 400 | etcdserver: user name is empty
+                    root-token | kv/put | {'key': 'a?'} | 400 | invalid value for field key
+                    root-token | watch | { | 400 | invalid JSON at line 1
+                    root-token | kv/put | {} | 400 | etcdserver: key is not provided
+                    root-token | auth/user/add | {} | 403 | etcdserver: permission denied
+                    root-token | kv/nonsense | {} | 404 | Not Found
                     """)
     void failuresAreThoseOfEtcd(String token, String path, String body, int code, String text)
             throws Exception {

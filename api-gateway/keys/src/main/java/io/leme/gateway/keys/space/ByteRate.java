@@ -28,6 +28,11 @@ final class ByteRate {
         return takenBytes + bytes <= capacityBytes;
     }
 
+    /// What is taken, as of the last call of [#has].
+    synchronized long recentBytes() {
+        return (long) takenBytes;
+    }
+
     /// Counts bytes that were written, also beyond the capacity.
     synchronized void take(long bytes) {
         takenBytes += bytes;

@@ -26,7 +26,6 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// Admits the puts of a namespace up to its limits.
@@ -55,7 +54,7 @@ final class KeyQuota {
     private final NamespaceGuard guard;
     private final SpaceLayout layout;
     private final KeyFeed feed;
-    private final LongSupplier storeBytes;
+    private final StoreRoom room;
     private final ByteRate rate;
     private final ReentrantLock turn = new ReentrantLock(true);
     private final Queue<Pending> pending =
@@ -69,18 +68,17 @@ final class KeyQuota {
     /// A write that the feed has not counted yet.
     private record Pending(long revision, KeyAmounts growth) {}
 
-    /// @param storeBytes the quota of the whole store
     KeyQuota(
             SpaceContext context,
             NamespaceGuard guard,
             SpaceLayout layout,
             KeyFeed feed,
-            LongSupplier storeBytes) {
+            StoreRoom room) {
         this.context = context;
         this.guard = guard;
         this.layout = layout;
         this.feed = feed;
-        this.storeBytes = storeBytes;
+        this.room = room;
         this.rate = new ByteRate(context.nanoTime());
     }
 
@@ -95,13 +93,19 @@ final class KeyQuota {
     NamespaceGuard.Done write(RequestOp operation, Author author) throws InterruptedException {
         KeyAmounts limits = limits();
         long bytes = historyBytes(operation);
+        StoreRoom.Reading store = room.current();
         long capacity =
                 Math.min(
                         REWRITES * Math.max(limits.bytes(), KeyLimits.DEFAULT.bytes()),
-                        storeBytes.getAsLong() / 4);
+                        store.quotaBytes() / 4);
         if (!rate.has(bytes, capacity)) {
             throw KeyErrors.tooMany("bytes written in the last minutes");
         }
+        // Namespaces that write much are stopped first, and however many they are, never add up.
+        if (rate.recentBytes() + bytes > store.leftBytes() / 2) {
+            throw KeyErrors.tooMany("bytes written while the store is nearly full");
+        }
+        store.written().addAndGet(bytes);
         try {
             NamespaceGuard.Done done = admit(operation, limits, author);
             if (hasPut(done.response())) {

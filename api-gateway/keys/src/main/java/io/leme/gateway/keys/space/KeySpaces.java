@@ -1,6 +1,5 @@
 package io.leme.gateway.keys.space;
 
-import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyErrors;
@@ -11,7 +10,6 @@ import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.StatusRequest;
-import io.leme.wire.rpc.StatusResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,14 +28,11 @@ public final class KeySpaces implements AutoCloseable {
 
     private static final long MAX_EVENT_BYTES = 16L << 20;
 
-    /// What etcd has unless it is told otherwise. It reports its quota only from 3.6 on.
-    private static final long ETCD_QUOTA_BYTES = 2L << 30;
-
     private final SpaceContext context;
     private final Consumer<String> onChange;
     private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
     private final PeriodicTask sweeps;
-    private volatile long storeBytes;
+    private final StoreRoom room;
 
     /// The highest revision that an ended feed had; any may be lost once one has gone back.
     private final LongAccumulator seenRevision = new LongAccumulator(Math::max, 0);
@@ -59,6 +54,14 @@ public final class KeySpaces implements AutoCloseable {
     public KeySpaces(SpaceContext context, Consumer<String> onChange) {
         this.context = context;
         this.onChange = onChange;
+        this.room =
+                new StoreRoom(
+                        () ->
+                                context.store()
+                                        .read(
+                                                MaintenanceGrpc.getStatusMethod(),
+                                                StatusRequest.getDefaultInstance()),
+                        context.nanoTime());
         this.sweeps = PeriodicTask.start("key-spaces", SWEEP_INTERVAL, this::sweep);
     }
 
@@ -120,7 +123,7 @@ public final class KeySpaces implements AutoCloseable {
                                                     context,
                                                     namespace,
                                                     this::eventBytes,
-                                                    this::storeBytes,
+                                                    room,
                                                     seenRevision::get),
                                             now));
         }
@@ -133,30 +136,6 @@ public final class KeySpaces implements AutoCloseable {
         return Math.min(
                 MAX_EVENT_BYTES,
                 context.store().memory().historyLimitBytes() / Math.max(1, spaces.size()));
-    }
-
-    private long storeBytes() {
-        if (storeBytes == 0) {
-            try {
-                StatusResponse status =
-                        context.store()
-                                .read(
-                                        MaintenanceGrpc.getStatusMethod(),
-                                        StatusRequest.getDefaultInstance());
-                long unreported =
-                        status.getVersion().matches("3\\.[0-6]\\..*")
-                                ? ETCD_QUOTA_BYTES
-                                : Long.MAX_VALUE;
-                storeBytes = status.getDbSizeQuota() > 0 ? status.getDbSizeQuota() : unreported;
-            } catch (StoreException failure) {
-                if (failure.family() != ErrorFamily.REJECTED) {
-                    throw failure;
-                }
-                // With users, etcd tells only root.
-                storeBytes = ETCD_QUOTA_BYTES;
-            }
-        }
-        return storeBytes;
     }
 
     private void sweep() {

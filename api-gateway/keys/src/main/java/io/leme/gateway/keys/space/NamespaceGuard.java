@@ -30,7 +30,8 @@ final class NamespaceGuard {
     /// Further calls wait, so that one namespace can't fill the queues of the store.
     private static final int MAX_CALLS = 512;
 
-    /// Fewer for ranges of many keys, which the store reads in the order of their arrival.
+    /// Fewer for ranges that may have many keys, which the store reads in the order of their
+    /// arrival.
     private static final int MAX_LISTS = 2;
 
     private final SpaceContext context;
@@ -38,6 +39,7 @@ final class NamespaceGuard {
     private final String uid;
     private final Semaphore calls = new Semaphore(MAX_CALLS, true);
     private final Semaphore lists = new Semaphore(MAX_LISTS, true);
+    private final SmallRanges small = new SmallRanges();
     private volatile State state;
     private volatile boolean ended;
 
@@ -139,7 +141,10 @@ final class NamespaceGuard {
         }
         TxnRequest guard = fence.toBuilder().addCompare(known.unchanged()).build();
         Semaphore turns =
-                !Operations.isWrite(operation) && Operations.any(operation, NamespaceGuard::isList)
+                !Operations.isWrite(operation)
+                                && Operations.any(
+                                        operation,
+                                        each -> isList(each) && !small.has(each.getRequestRange()))
                         ? lists
                         : calls;
         try {
@@ -164,6 +169,7 @@ final class NamespaceGuard {
         if (isList(operation)) {
             // The store limits what a transaction may read.
             RangeResponse read = store.range(operation.getRequestRange());
+            small.note(operation.getRequestRange(), read);
             var response = ResponseOp.newBuilder().setResponseRange(read).build();
             return holds(guard, author)
                     ? Optional.of(new Done(response, read.getHeader().getRevision()))

@@ -44,13 +44,12 @@ public final class NamespaceKeys implements AutoCloseable {
     public record Result(ResponseOp response, long revision) {}
 
     /// @param eventBytes the limit of its recent events
-    /// @param storeBytes the quota of the whole store
     /// @param seenRevision if the store is below it, the store has gone back
     NamespaceKeys(
             SpaceContext context,
             ApiObject namespace,
             LongSupplier eventBytes,
-            LongSupplier storeBytes,
+            StoreRoom room,
             LongSupplier seenRevision) {
         var layout = new SpaceLayout(context.root(), namespace.meta().uid());
         this.context = context;
@@ -59,7 +58,7 @@ public final class NamespaceKeys implements AutoCloseable {
         this.translation =
                 new KeyTranslation(layout, new LeaseIds(context.store(), layout, context.random()));
         this.feed = new KeyFeed(context.store(), translation, eventBytes);
-        this.quota = new KeyQuota(context, guard, layout, feed, storeBytes);
+        this.quota = new KeyQuota(context, guard, layout, feed, room);
         this.leases = new NamespaceLeases(context, guard, translation, quota);
     }
 

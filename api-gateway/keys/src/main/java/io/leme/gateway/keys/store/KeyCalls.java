@@ -44,6 +44,8 @@ public final class KeyCalls {
     /// A key with the largest value that a request can have.
     private static final int KEY_VALUE_BYTES = 3 << 20;
 
+    private static final String NO_ROOM = "not enough memory for the response";
+
     private final LemeClient client;
     private final UnaryCalls calls;
     private final TxnBatcher batcher;
@@ -103,7 +105,12 @@ public final class KeyCalls {
                         request.build(),
                         request.getLimit() == 1 ? Integer.MAX_VALUE : maxBytes);
             } catch (StoreException failure) {
-                long bytes = ResponseLimit.exceededBy(failure, maxBytes).orElseThrow(() -> failure);
+                // The store does not say how large a page is that it has no memory for.
+                long bytes =
+                        request.getLimit() > 1 && failure.text().contains(NO_ROOM)
+                                ? 8L * maxBytes
+                                : ResponseLimit.exceededBy(failure, maxBytes)
+                                        .orElseThrow(() -> failure);
                 request.setLimit(Math.max(1, request.getLimit() * maxBytes / bytes / 2));
             }
         }

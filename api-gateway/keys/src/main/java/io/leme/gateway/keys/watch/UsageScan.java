@@ -14,7 +14,7 @@ import java.util.function.LongConsumer;
 /// @param sizes gets the bytes of each key with its value
 record UsageScan(KeyCalls store, SpaceLayout layout, long revision, LongConsumer sizes) {
     private static final int PAGE_BYTES = 4 << 20;
-    private static final long FIRST_PAGE_KEYS = 1000;
+    private static final long FIRST_PAGE_KEYS = 32;
 
     KeyAmounts count() {
         KeyAmounts usage = KeyAmounts.NONE;
