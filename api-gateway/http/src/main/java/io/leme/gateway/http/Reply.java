@@ -177,6 +177,11 @@ public sealed interface Reply {
         ///
         /// @return false if the client has disconnected
         boolean write(List<Message> messages) throws InterruptedException;
+
+        /// Like [#write], in one chunk of HTTP/1.1 that has nothing else.
+        default boolean writeChunk(byte[] chunk) throws InterruptedException {
+            return write(List.of(Message.of(chunk)));
+        }
     }
 
     /// A reply with a JSON body.

@@ -21,10 +21,12 @@ import io.leme.launcher.process.RawClient;
 import io.leme.testbed.cluster.EtcdProcess;
 import java.io.File;
 import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -213,6 +215,24 @@ final class KeyCluster implements AutoCloseable {
                         .tls(new TlsMaterial(authority, null, null, null))
                         .user(name, password)
                         .build());
+    }
+
+    /// Posts over HTTP/1.1 as the administrator, and leaves the response to the caller.
+    Socket postRaw(String path, String body) throws IOException {
+        URI url = URI.create(http.url());
+        Socket socket =
+                http.http()
+                        .sslContext()
+                        .getSocketFactory()
+                        .createSocket(url.getHost(), url.getPort());
+        String head =
+                "POST %s HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer root-token\r\n"
+                        + "Content-Length: %d\r\n\r\n";
+        socket.getOutputStream()
+                .write(
+                        (head.formatted(path, body.length()) + body)
+                                .getBytes(StandardCharsets.UTF_8));
+        return socket;
     }
 
     /// One connection of gRPC, with header fields as names and values in turn.

@@ -3,15 +3,19 @@ package io.leme.launcher.keys;
 import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.launcher.keys.KeyCluster.json;
 import static io.leme.launcher.keys.KeyCluster.parse;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.Iterator;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -68,8 +72,10 @@ class KeysOverJsonTest {
                 .isTrue();
         assertThat(json(call(token, "cluster/member/list", "")).at("/members/0/clientURLs"))
                 .isNotEmpty();
-        assertEventually(
-                () -> assertThat(cluster.auditLog()).contains("/v3/kv/put").doesNotContain("b25l"));
+        assertEventually(() ->
+                assertThat(cluster.auditLog())
+                        .contains("/v3/kv/put")
+                        .doesNotContain("b25l", "-token"));
     }
 
     @ParameterizedTest
@@ -87,6 +93,27 @@ class KeysOverJsonTest {
 
             assertThat(parse(lines.next()).at("/result/events/0/kv/value").asText())
                     .isEqualTo("b25l");
+        }
+    }
+
+    @Test
+    void eachResponseOfAWatchIsOneChunk() throws Exception {
+        long revision = cluster.put("/kv/default/a", "x".repeat(200_000));
+        String create = "{\"create_request\": {\"key\": \"YQ==\", \"start_revision\": %d}}";
+
+        try (var socket = cluster.postRaw("/v3/watch", create.formatted(revision))) {
+            // Each chunk is its size, a line, and an empty one.
+            List<String> body =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+                            .lines()
+                            .dropWhile(line -> !line.isEmpty())
+                            .skip(1)
+                            .limit(5)
+                            .toList();
+
+            assertThat(Integer.parseInt(body.get(0), 16)).isEqualTo(body.get(1).length() + 1);
+            assertThat(Integer.parseInt(body.get(3), 16)).isEqualTo(body.get(4).length() + 1);
+            assertThat(parse(body.get(4)).at("/result/events")).hasSize(1);
         }
     }
 

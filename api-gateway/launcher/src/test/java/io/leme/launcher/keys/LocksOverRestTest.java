@@ -76,6 +76,22 @@ class LocksOverRestTest {
     }
 
     @Test
+    void aClientThatHasClosedItsConnectionDoesNotGetTheLock() throws Exception {
+        String lock = "/locks/" + namespace + "/job";
+        String holder = json(cluster.admin("POST", lock + "?ttl=1h", "")).path("lease").asText();
+        try (var socket = cluster.postRaw(lock + "?ttl=1h&wait=10m", "")) {
+            assertEventually(() -> assertThat(cluster.get(keys).path("items")).hasSize(2));
+            socket.shutdownOutput();
+            // The gateway has noticed when it closes its side.
+            assertThat(socket.getInputStream().read()).isNegative();
+        }
+
+        json(cluster.admin("DELETE", lock + "?lease=" + holder, ""));
+
+        assertEventually(() -> assertThat(cluster.get(keys).path("items")).isEmpty());
+    }
+
+    @Test
     void askingForALockLeavesAWaiterOfTheSameLeaseInTheQueue() throws Exception {
         String lock = "/locks/" + namespace + "/job";
         String holder = json(cluster.admin("POST", lock + "?ttl=1h", "")).path("lease").asText();

@@ -12,6 +12,7 @@ import io.leme.machinery.memory.RequestPool;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -58,9 +59,20 @@ record ArmeriaCall(
                 context.remoteAddress().toString(),
                 body,
                 check -> RevocationWatch.add(context, check),
-                task -> {
-                    var _ = context.log().whenComplete().thenRun(task);
-                });
+                this::whenEnded);
+    }
+
+    /// Runs a task when the response has been sent or the client has left, and perhaps once more.
+    /// Armeria ends a request of HTTP/1.1 only a second after its connection has closed.
+    void whenEnded(Runnable task) {
+        CompletableFuture<?> complete = context.log().whenComplete();
+        var _ = complete.thenRun(task);
+        Channel channel = context.log().partial().channel();
+        if (channel != null && !context.sessionProtocol().isMultiplex()) {
+            ChannelFutureListener closed = _ -> task.run();
+            var _ = channel.closeFuture().addListener(closed);
+            var _ = complete.thenRun(() -> channel.closeFuture().removeListener(closed));
+        }
     }
 
     private static String queryOf(String target) {

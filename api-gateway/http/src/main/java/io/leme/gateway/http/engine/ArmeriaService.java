@@ -283,7 +283,7 @@ final class ArmeriaService implements HttpService {
     private void answerPending(
             ArmeriaCall call, Reply.Stream stream, Supplier<Reply.Full> pending) {
         Reply.Source source = stream.source();
-        var _ = call.context().log().whenComplete().thenRun(source::stop);
+        call.whenEnded(source::stop);
         drain.opened(source);
         try {
             Reply.Full reply = pending.get();
@@ -423,6 +423,11 @@ final class ArmeriaService implements HttpService {
                 }
             }
             return true;
+        }
+
+        @Override
+        public boolean writeChunk(byte[] chunk) throws InterruptedException {
+            return awaitConsumed() && write(HttpData.wrap(chunk));
         }
 
         /// Armeria releases the buffer even if it refuses the write.

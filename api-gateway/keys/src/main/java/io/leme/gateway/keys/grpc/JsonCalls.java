@@ -132,31 +132,39 @@ public record JsonCalls(Handler grpc) implements Handler {
                 .with("x-content-type-options", "nosniff");
     }
 
-    /// The responses of a stream as lines. Each write of the call has whole messages.
+    /// The responses of a stream as lines. As in etcd, each is a chunk of its own, because clients
+    /// such as etcd3gw parse chunks.
     private record Lines(MethodDescriptor<?, ?> method, Reply.Source frames)
             implements Reply.Source {
         @Override
         public void writeTo(Reply.Sink sink) throws InterruptedException {
-            frames.writeTo(parts -> sink.write(lines(parts)));
+            frames.writeTo(parts -> write(parts, sink));
             Status status = status(frames.trailers());
             if (!status.isOk()) {
-                boolean _ = sink.write(List.of(line(EtcdJson.streamError(status))));
+                boolean _ = sink.writeChunk(line(EtcdJson.streamError(status)));
             }
         }
 
-        private List<Message> lines(List<Message> parts) {
+        /// @param parts of whole messages; none to wait until the client has read the last ones
+        private boolean write(List<Message> parts, Reply.Sink sink) throws InterruptedException {
+            if (parts.isEmpty()) {
+                return sink.write(parts);
+            }
             reserve(Message.size(parts));
             var joined = new ByteArrayOutputStream();
             for (Message part : parts) {
                 List.of(part.head(), part.body(), part.tail()).forEach(joined::writeBytes);
             }
-            return texts(method, joined.toByteArray(), EtcdJson::streamResult).stream()
-                    .map(Lines::line)
-                    .toList();
+            for (String text : texts(method, joined.toByteArray(), EtcdJson::streamResult)) {
+                if (!sink.writeChunk(line(text))) {
+                    return false;
+                }
+            }
+            return true;
         }
 
-        private static Message line(String text) {
-            return Message.of((text + "\n").getBytes(UTF_8));
+        private static byte[] line(String text) {
+            return (text + "\n").getBytes(UTF_8);
         }
 
         @Override

@@ -73,7 +73,13 @@ record RestLocks(RestTarget target, Request request) {
                     "the lock is held by an older key below "
                             + GoText.quoted(target.name().toStringUtf8() + "/"));
         }
-        long seconds = keys.leases().keepAlive(lease).getTTL();
+        long seconds;
+        try {
+            seconds = keys.leases().keepAlive(lease).getTTL();
+        } catch (StoreException | ApiException failure) {
+            // Any other status would say that the client does not hold the lock.
+            throw ApiErrors.timeout("the lock may be held, but its lease could not be renewed");
+        }
         if (seconds <= 0) {
             throw KeyErrors.of(ErrorReason.LEASE_NOT_FOUND);
         }

@@ -240,9 +240,13 @@ public final class OpenCall implements AutoCloseable {
         }
         NextEvents batch = keys.feed().take(watch, this::beginRead);
         // A watcher whose keys were quiet may resume from before what its caller may read.
-        if (batch instanceof NextEvents.Events(var events, _)
-                && !events.isEmpty()
-                && events.getFirst().revision() < shownFrom) {
+        long first =
+                switch (batch) {
+                    case NextEvents.Events(var events, _) ->
+                            events.isEmpty() ? Long.MAX_VALUE : events.getFirst().revision();
+                    case NextEvents.Compacted(long revision) -> revision;
+                };
+        if (first < shownFrom) {
             batch = new NextEvents.Compacted(shownFrom);
         }
         shownFrom = 0;
