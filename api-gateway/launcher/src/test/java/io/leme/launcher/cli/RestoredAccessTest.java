@@ -78,7 +78,10 @@ class RestoredAccessTest {
         all.add("--archive-url=" + folder.resolve("archive"));
         all.add("--archive-key-file=" + folder.resolve("key"));
         TestMachine machine = machine("a").found(all.toArray(String[]::new));
-        assertEventually(() -> assertThat(stored(machine, ArchivedManifest.KEY)).isNotEmpty());
+        // A moment can be restored only if the archive has begun, and has the keys, by then.
+        TestMachine first = machine("first");
+        assertEventually(() ->
+                assertThatCode(() -> restore(first, "--rehearsal")).doesNotThrowAnyException());
         return machine;
     }
 
