@@ -92,6 +92,17 @@ class LocksOverRestTest {
     }
 
     @Test
+    void aHolderThatAsksAgainKeepsItsTokenAndGetsTheValue() throws Exception {
+        String lock = "/locks/" + namespace + "/job";
+        JsonNode first = json(cluster.admin("POST", lock + "?ttl=1h", "first"));
+
+        String again = lock + "?lease=" + first.path("lease").asText();
+        assertThat(json(cluster.admin("POST", again, "second")).path("token"))
+                .isEqualTo(first.path("token"));
+        assertThat(cluster.get(lock).path("value").asText()).isEqualTo("second");
+    }
+
+    @Test
     void askingForALockLeavesAWaiterOfTheSameLeaseInTheQueue() throws Exception {
         String lock = "/locks/" + namespace + "/job";
         String holder = json(cluster.admin("POST", lock + "?ttl=1h", "")).path("lease").asText();

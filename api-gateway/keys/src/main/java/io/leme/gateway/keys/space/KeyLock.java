@@ -44,7 +44,11 @@ public final class KeyLock {
     /// @param revision that has created it, which is its fencing token
     /// @param written the revision at which this call has written it; 0 if it has not
     /// @param first whether it held the lock at once
-    public record Ticket(ByteString key, long revision, long written, boolean first) {
+    public record Ticket(PutRequest put, long revision, long written, boolean first) {
+        public ByteString key() {
+            return put.getKey();
+        }
+
         /// Whether the call has to remove the key if it fails. One that held the lock before the
         /// call stays.
         boolean isOwn() {
@@ -62,11 +66,9 @@ public final class KeyLock {
         return prefix.concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
     }
 
-    /// Adds a key at the end of the queue. A lease that has one keeps its place, and gets the
-    /// value.
+    /// Adds a key at the end of the queue. A lease that has one keeps its place.
     ///
-    /// @param waits false if the call only asks, and leaves such a key to the one that waits with
-    ///   it
+    /// @param waits false if the call only asks; it then writes such a key only if that is first
     public Ticket join(long lease, ByteString value, boolean waits) {
         ByteString key = key(lease);
         RequestOp put = Operations.put(key, value, lease);
@@ -85,7 +87,7 @@ public final class KeyLock {
         Optional<KeyValue> present = Operations.first(response.getResponses(0).getResponseRange());
         long revision = present.map(KeyValue::getCreateRevision).orElse(result.revision());
         return new Ticket(
-                key,
+                put.getRequestPut(),
                 revision,
                 present.isEmpty() || waits ? result.revision() : 0,
                 response.getResponses(1).getResponseRange().getKvs(0).getCreateRevision()
@@ -184,13 +186,8 @@ public final class KeyLock {
 
     /// @return the revision of the store
     private long rewrite(Ticket ticket) {
-        var same =
-                PutRequest.newBuilder()
-                        .setKey(ticket.key())
-                        .setIgnoreValue(true)
-                        .setIgnoreLease(true)
-                        .build();
-        return unlessExpired(ifCreatedAt(ticket.key(), ticket.revision(), Operations.of(same)))
+        return unlessExpired(
+                        ifCreatedAt(ticket.key(), ticket.revision(), Operations.of(ticket.put())))
                 .revision();
     }
 
