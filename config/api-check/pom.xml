@@ -30,6 +30,8 @@
             </excludes>
             <ignoreMissingClassesByRegularExpressions>
               <expression>org\.junit\..*</expression>
+              <!-- A marker of private classes, in an excluded package. -->
+              <expression>io\.leme\.client\.grpc\.channel\.InternalListener</expression>
             </ignoreMissingClassesByRegularExpressions>
           </parameter>
         </configuration>
