@@ -26,7 +26,7 @@ import io.leme.gateway.http.connect.Backends;
 import io.leme.gateway.http.connect.ConnectHandler;
 import io.leme.gateway.http.discovery.DiscoveryHandler;
 import io.leme.gateway.http.engine.ArmeriaServer;
-import io.leme.gateway.http.engine.KeyTraffic;
+import io.leme.gateway.http.engine.KeyServing;
 import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
@@ -147,7 +147,7 @@ final class StreamingGateway implements AutoCloseable {
                 ServingSettings.STANDARD,
                 handler,
                 MemoryBudget.ofHeap(System::nanoTime),
-                KeyTraffic.NONE);
+                KeyServing.NONE);
     }
 
     private Handler routes() {

@@ -13,7 +13,7 @@ import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.console.WebConsole;
 import io.leme.gateway.http.engine.ArmeriaServer;
-import io.leme.gateway.http.engine.KeyTraffic;
+import io.leme.gateway.http.engine.KeyServing;
 import io.leme.gateway.http.filter.BrowserHeaders;
 import io.leme.gateway.http.filter.FrontProxyHandler;
 import io.leme.gateway.http.filter.HandlerChain;
@@ -129,7 +129,7 @@ public final class GatewayServer implements AutoCloseable {
         var handler = new AtomicReference<>(beforeStart(checks, served));
         var memory = MemoryBudget.ofHeap(NANO_TIME);
         var certificates = ServingCertificates.of(settings);
-        var keys = new KeyTraffic(KeyApi::isFor, new CountDownLatch(1));
+        var keys = new KeyServing(KeyApi::isFor, new CountDownLatch(1));
         Handler current = KeyApi.across(keys.served(), exchange -> handler.get().handle(exchange));
         var port =
                 ArmeriaServer.start(

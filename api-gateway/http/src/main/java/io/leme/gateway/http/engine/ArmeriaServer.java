@@ -125,7 +125,7 @@ public final class ArmeriaServer implements AutoCloseable {
             ServingSettings serving,
             Handler handler,
             MemoryBudget memory,
-            KeyTraffic keys)
+            KeyServing keys)
             throws IOException {
         var tls = new TlsTermination(settings, serving.connections().tls());
         ExecutorService workers =

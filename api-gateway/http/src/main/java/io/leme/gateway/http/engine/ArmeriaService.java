@@ -69,14 +69,14 @@ final class ArmeriaService implements HttpService {
     private final RequestDrain drain = new RequestDrain();
     private final Map<EventLoop, WatchWriteScheduler> writeSchedulers = new ConcurrentHashMap<>();
     private final ServingSettings settings;
-    private final KeyTraffic keys;
+    private final KeyServing keys;
 
     ArmeriaService(
             Handler handler,
             Executor workers,
             RequestPool memory,
             ServingSettings settings,
-            KeyTraffic keys) {
+            KeyServing keys) {
         this.keys = keys;
         this.settings = settings;
         this.memory = memory;

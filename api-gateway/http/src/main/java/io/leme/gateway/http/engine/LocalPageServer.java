@@ -33,7 +33,7 @@ public final class LocalPageServer implements AutoCloseable {
                         Thread::startVirtualThread,
                         memory.requests(),
                         ServingSettings.STANDARD,
-                        KeyTraffic.NONE);
+                        KeyServing.NONE);
         server =
                 Server.builder()
                         .http(new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), port))

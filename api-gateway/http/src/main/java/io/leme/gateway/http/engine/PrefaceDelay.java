@@ -21,12 +21,12 @@ final class PrefaceDelay extends ChannelOutboundHandlerAdapter {
     /// More than a preface and its acknowledgements have, so a client can't make them pile up.
     private static final int MAX_WRITES = 16;
 
-    private final KeyTraffic keys;
+    private final KeyServing keys;
     private final Queue<Write> held = new ArrayDeque<>();
 
     private record Write(Object message, ChannelPromise promise) {}
 
-    PrefaceDelay(KeyTraffic keys) {
+    PrefaceDelay(KeyServing keys) {
         this.keys = keys;
     }
 

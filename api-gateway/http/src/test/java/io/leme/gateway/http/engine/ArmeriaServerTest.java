@@ -45,7 +45,7 @@ class ArmeriaServerTest {
                         ServingSettings.STANDARD,
                         _ -> Reply.text(200, "fine"),
                         MemoryBudget.ofHeap(System::nanoTime),
-                        KeyTraffic.NONE)) {
+                        KeyServing.NONE)) {
             assertThat(greeting(server.address())).isEqualTo(expected(before));
 
             server.updateTls(after);

@@ -24,7 +24,7 @@ class PrefaceDelayTest {
     @Test
     void aClientThatWaitsForThePrefaceWaitsForTheStartAndProbesDoNot(@TempDir Path folder)
             throws Exception {
-        var keys = new KeyTraffic(_ -> true, new CountDownLatch(1));
+        var keys = new KeyServing(_ -> true, new CountDownLatch(1));
         try (var port =
                         TestPort.open(
                                 0,

@@ -71,7 +71,7 @@ class StalledClientsTest {
                         ServingSettings.STANDARD,
                         this::answer,
                         budget,
-                        KeyTraffic.NONE);
+                        KeyServing.NONE);
         tls = SSLContext.getInstance("TLS");
         tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
     }

@@ -53,7 +53,7 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
             ShutdownSettings shutdown,
             Handler handler)
             throws IOException {
-        return open(port, tls, connections, shutdown, handler, KeyTraffic.NONE);
+        return open(port, tls, connections, shutdown, handler, KeyServing.NONE);
     }
 
     static TestPort open(
@@ -62,7 +62,7 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
             ConnectionSettings connections,
             ShutdownSettings shutdown,
             Handler handler,
-            KeyTraffic keys)
+            KeyServing keys)
             throws IOException {
         var serving =
                 new ServingSettings(

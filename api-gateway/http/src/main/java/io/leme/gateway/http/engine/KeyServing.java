@@ -8,9 +8,9 @@ import java.util.function.Predicate;
 /// keeps them away while the gateway starts, and serves them while it stops.
 ///
 /// @param served is open once the gateway has started
-public record KeyTraffic(Predicate<Request> includes, CountDownLatch served) {
+public record KeyServing(Predicate<Request> includes, CountDownLatch served) {
     /// Of a port that serves no keys.
-    public static final KeyTraffic NONE = new KeyTraffic(_ -> false, new CountDownLatch(0));
+    public static final KeyServing NONE = new KeyServing(_ -> false, new CountDownLatch(0));
 
     boolean isServed() {
         return served.getCount() == 0;
