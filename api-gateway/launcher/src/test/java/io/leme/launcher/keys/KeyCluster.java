@@ -225,13 +225,16 @@ final class KeyCluster implements AutoCloseable {
                         .sslContext()
                         .getSocketFactory()
                         .createSocket(url.getHost(), url.getPort());
-        String head =
-                "POST %s HTTP/1.1\r\nHost: a\r\nAuthorization: Bearer root-token\r\n"
-                        + "Content-Length: %d\r\n\r\n";
-        socket.getOutputStream()
-                .write(
-                        (head.formatted(path, body.length()) + body)
-                                .getBytes(StandardCharsets.UTF_8));
+        String request =
+                String.join(
+                        "\r\n",
+                        "POST " + path + " HTTP/1.1",
+                        "Host: a",
+                        "Authorization: Bearer root-token",
+                        "Content-Length: " + body.length(),
+                        "",
+                        body);
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
         return socket;
     }
 
