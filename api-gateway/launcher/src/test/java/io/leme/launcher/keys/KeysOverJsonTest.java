@@ -99,9 +99,10 @@ class KeysOverJsonTest {
     @Test
     void eachResponseOfAWatchIsOneChunk() throws Exception {
         long revision = cluster.put("/kv/default/a", "x".repeat(200_000));
-        String create = "{\"create_request\": {\"key\": \"YQ==\", \"start_revision\": %d}}";
+        String create =
+                "{\"create_request\": {\"key\": \"YQ==\", \"start_revision\": " + revision + "}}";
 
-        try (var socket = cluster.postRaw("/v3/watch", create.formatted(revision))) {
+        try (var socket = cluster.postRaw("/v3/watch", create)) {
             // Each chunk is its size, a line, and an empty one.
             List<String> body =
                     new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
