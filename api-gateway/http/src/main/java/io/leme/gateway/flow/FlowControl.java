@@ -26,7 +26,7 @@ public final class FlowControl implements RequestLimiter {
     /// The thread and the stream of a request that waits.
     private static final long WAITING_BYTES = 16 * 1024;
 
-    /// The wait for a seat is a quarter of the time that a request has.
+    /// Requests for keys wait this many times as long, which is the whole request timeout.
     private static final int KEY_WAITS = 4;
 
     private final int allSeats;

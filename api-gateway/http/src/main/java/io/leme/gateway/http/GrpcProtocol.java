@@ -31,7 +31,7 @@ public final class GrpcProtocol {
 
     private GrpcProtocol() {}
 
-    /// How long the client of a call waits for it.
+    /// The call's `grpc-timeout`; empty if it has none.
     public static Optional<Duration> timeout(Request request) {
         Matcher field = TIMEOUT.matcher(request.header("grpc-timeout"));
         return field.matches()
@@ -56,7 +56,7 @@ public final class GrpcProtocol {
                 || path.endsWith("/Observe");
     }
 
-    /// The same for a path of etcd's JSON API.
+    /// Whether a path of etcd's JSON API answers with a stream.
     public static boolean isJsonStreaming(String path) {
         return path.startsWith("/v3")
                 && (path.endsWith("/watch")

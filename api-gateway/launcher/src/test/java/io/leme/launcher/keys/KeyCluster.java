@@ -87,7 +87,7 @@ final class KeyCluster implements AutoCloseable {
         return gatewayOn(endpoint, flags);
     }
 
-    /// The same, with another way to the store.
+    /// Starts a further gateway that reaches the store at this URL, such as that of a proxy.
     ConfiguredGateway gatewayOn(String way, String... flags) throws Exception {
         Path data = folder.resolve("gateway-" + ++names);
         Stream<String> all =

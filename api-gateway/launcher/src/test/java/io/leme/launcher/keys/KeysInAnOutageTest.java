@@ -71,7 +71,7 @@ class KeysInAnOutageTest {
                     return Optional.of(new LinkProxy.Route(link, link))
                             .filter(_ -> reachable.get());
                 });
-        // Requests must get past the check of the rules, to where they wait for the store.
+        // Allows stale roles, because requests would otherwise be refused before the store.
         gateway =
                 cluster.gatewayOn(
                         "http://127.0.0.1:" + proxy.port(),

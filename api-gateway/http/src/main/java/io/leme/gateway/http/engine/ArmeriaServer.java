@@ -90,8 +90,8 @@ public final class ArmeriaServer implements AutoCloseable {
     private final ArmeriaService service;
     private final ExecutorService workers;
 
-    /// The sockets that stop listening before the drain, as in kube-apiserver, so that clients who
-    /// are sent away go to another gateway. Armeria would close them last.
+    /// The listening sockets. They are closed before the drain, as in kube-apiserver, so that
+    /// clients reconnect to another gateway. Armeria would close them last.
     private final Set<Channel> listeners;
 
     private final EventLoopGroup eventLoops;

@@ -32,7 +32,7 @@ public record JsonCalls(Handler grpc) implements Handler {
     /// A response is in memory as a frame, as a message, and twice as text.
     private static final int COPIES = 6;
 
-    /// Less is covered by what every request is charged.
+    /// A smaller response needs no reservation, because every request has some memory.
     private static final int SMALL_BYTES = 8 * 1024;
 
     public static boolean isFor(Request request) {

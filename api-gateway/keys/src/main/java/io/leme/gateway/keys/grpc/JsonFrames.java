@@ -45,7 +45,7 @@ final class JsonFrames implements BodyStream {
     @Override
     public byte[] get(int maxBytes) {
         byte[] text = json.get(maxBytes);
-        // The parser of protobuf makes a second tree.
+        // Charges twice, because Jackson and protobuf each build a tree of the JSON.
         RequestMemory.charge(2 * (TreeCost.ofText(text.length) + TreeCost.ofRequestJson(text)));
         List<?> requests;
         try {

@@ -31,7 +31,7 @@ record RestConditions(Optional<Tags> match, Optional<Tags> noneMatch) {
             Pattern.compile(
                     "\\G[ \t,]*+(?:(\\*)|(W/)?\"([^\"]*+)\"|([0-9]{1,18}))[ \t]*+(?:,[ \t,]*+|$)");
 
-    /// No key is at it.
+    /// A revision that no key has.
     private static final long NO_REVISION = -1;
 
     /// The revisions that a field names.
@@ -91,8 +91,8 @@ record RestConditions(Optional<Tags> match, Optional<Tags> noneMatch) {
         return noneMatch.filter(tags -> tags.match(kv.getModRevision())).isPresent();
     }
 
-    /// Runs a write if the conditions hold. The store has no "or", so the write is made at one
-    /// revision that passes them. If the key has another one that does, it is made at that.
+    /// Runs a write if the conditions hold. It compares with one matching revision at a time,
+    /// because a transaction has no "or", and tries again if the key is at another matching one.
     ///
     /// @throws ApiException PreconditionFailed
     NamespaceKeys.Result write(

@@ -28,7 +28,7 @@ final class ByteRate {
         return takenBytes + bytes <= capacityBytes;
     }
 
-    /// What is taken, as of the last call of [#has].
+    /// The bytes that count against the capacity, as of the last call of [#has].
     synchronized long recentBytes() {
         return (long) takenBytes;
     }

@@ -116,7 +116,7 @@ public final class KeyLock {
                                         Compare.CompareResult.EQUAL,
                                         ticket.written()))
                         .addSuccess(Operations.delete(ticket.key()));
-        // Not through this key space, which is closed when the store has been away for long.
+        // Calls the store directly, because a long outage closes this key space.
         RequestOp stored =
                 keys.translation().stored(Operations.of(txn.build()), keys.leases().attachable());
         Author author = caller.author();

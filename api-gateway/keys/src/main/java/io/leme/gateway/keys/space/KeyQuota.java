@@ -101,7 +101,7 @@ final class KeyQuota {
         if (!rate.has(bytes, capacity)) {
             throw KeyErrors.tooMany("bytes written in the last minutes");
         }
-        // Namespaces that write much are stopped first, and however many they are, never add up.
+        // Each namespace gets half of what is left, so all together can't fill the store.
         if (rate.recentBytes() + bytes > store.leftBytes() / 2) {
             throw KeyErrors.tooMany("bytes written while the store is nearly full");
         }

@@ -239,7 +239,7 @@ public final class OpenCall implements AutoCloseable {
             return Optional.empty();
         }
         NextEvents batch = keys.feed().take(watch, this::beginRead);
-        // A watcher whose keys were quiet may resume from before what its caller may read.
+        // A watcher may resume from history that its caller can't read, if it missed nothing there.
         long first =
                 switch (batch) {
                     case NextEvents.Events(var events, _) ->
