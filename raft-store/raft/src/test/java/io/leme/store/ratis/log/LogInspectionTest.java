@@ -55,12 +55,8 @@ class LogInspectionTest {
             }
             segment = openSegment(cluster.settings(1).segments());
         }
-        byte[] bytes = Files.readAllBytes(segment);
-        int end = bytes.length;
-        while (bytes[end - 1] == 0) {
-            end--;
-        }
-        whole = Arrays.copyOf(bytes, end);
+        int end = (int) SegmentScan.of(segment, 0, -1).intactBytes();
+        whole = Arrays.copyOf(Files.readAllBytes(segment), end);
     }
 
     @BeforeEach
@@ -97,7 +93,12 @@ class LogInspectionTest {
     @Test
     void aTornLastEntryIsCutOffWhereverItIsTorn() throws IOException {
         int last = startOfLastRecord();
-        for (int tear = last + 1; tear < whole.length; tear++) {
+        int end = whole.length;
+        // A checksum may end with zeros, and a tear there loses nothing.
+        while (whole[end - 1] == 0) {
+            end--;
+        }
+        for (int tear = last + 1; tear < end; tear++) {
             byte[] torn = Arrays.copyOf(Arrays.copyOf(whole, tear), whole.length + 4096);
             Files.write(segment, torn);
 
@@ -143,9 +144,7 @@ class LogInspectionTest {
     void aFlippedBitInTheLastEntryIsRefusedWithoutTheMarker() throws IOException {
         overwrite(indexOf("third"), new byte[] {'T'});
         // A checksum may end with a zero, as a torn write does.
-        overwrite(
-                (int) SegmentScan.of(openSegment(whereItStopped), 0, -1).intactBytes() - 1,
-                new byte[] {1});
+        overwrite(whole.length - 1, new byte[] {1});
 
         assertThatThrownBy(() -> inspect(segment.getParent(), LogPosition.NONE))
                 .hasMessageContaining("after entry 2, and not by a torn write");
@@ -269,9 +268,7 @@ class LogInspectionTest {
     @Test
     void theLastEntryIsFoundBehindAnUnreadableSector() throws IOException {
         int padding = 3 * 4096;
-        // Not `whole`, which lacks the end of a checksum that ends with a zero.
-        byte[] records = Arrays.copyOf(whole, whole.length + Integer.BYTES);
-        byte[] file = ByteBuffer.allocate(padding + records.length).put(padding, records).array();
+        byte[] file = ByteBuffer.allocate(padding + whole.length).put(padding, whole).array();
 
         assertThat(SegmentScan.finalIndex(unreadableAt(4096, file), file.length)).hasValue(3);
         assertThat(SegmentScan.finalIndex(unreadableAt(padding, file), file.length)).isEmpty();
