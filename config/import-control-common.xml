@@ -23,6 +23,10 @@
     <allow pkg="io.leme.wire"/>
   </subpackage>
 
+  <subpackage name="http2">
+    <allow pkg="io.netty"/>
+  </subpackage>
+
   <subpackage name="jwt">
     <allow pkg="io.leme.common.digest"/>
     <allow pkg="com.nimbusds.jose"/>

@@ -1,14 +1,15 @@
 package io.leme.store.rpc;
 
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
+import io.grpc.netty.NettyServerBuilder;
+import io.leme.common.http2.RequestJoiner;
+import io.leme.common.http2.UnaryFastPath;
 import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http2.MessageAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
-import io.leme.store.rpc.http2.RequestJoiner;
 import io.leme.store.rpc.http2.StreamAdmission;
-import io.leme.store.rpc.http2.UnaryFastPath;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -49,7 +50,13 @@ final class Http2FrameRouter extends Http2FrameListenerDecorator {
         this.streams = streams;
         this.unary = unary;
         this.admission = new MessageAdmission(handler, new AdmittedFrames(listener), memory);
-        this.joiner = new RequestJoiner(handler.connection(), memory.maxMessageBytes());
+        // The fast path does not check gRPC's limit of a message itself.
+        this.joiner =
+                new RequestJoiner(
+                        handler.connection(),
+                        Math.min(
+                                NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW,
+                                memory.maxMessageBytes()));
         this.openStreams = openStreams;
     }
 

@@ -4,18 +4,18 @@ import io.grpc.Attributes;
 import io.grpc.Grpc;
 import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.grpc.netty.InternalProtocolNegotiator;
+import io.leme.common.http2.FrameCoalescer;
+import io.leme.common.http2.UnaryFastPath;
 import io.leme.store.rpc.call.CommonName;
 import io.leme.store.rpc.call.InboundMemory;
 import io.leme.store.rpc.http.Http1Handler;
 import io.leme.store.rpc.http.Http2RequestHandler;
 import io.leme.store.rpc.http.HttpEndpoints;
 import io.leme.store.rpc.http.PacedWriter;
-import io.leme.store.rpc.http2.FrameCoalescer;
 import io.leme.store.rpc.http2.HeaderAdmission;
 import io.leme.store.rpc.http2.MessageStreamFactory;
 import io.leme.store.rpc.http2.ResponseScheduler;
 import io.leme.store.rpc.http2.StreamAdmission;
-import io.leme.store.rpc.http2.UnaryFastPath;
 import io.leme.store.rpc.http2.UnaryMethods;
 import io.leme.store.rpc.limit.ConnectionAccount;
 import io.leme.store.rpc.limit.ConnectionLimit;
@@ -137,7 +137,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
                         grpc,
                         new Http2RequestHandler(grpc, endpoints, memory, share),
                         streams,
-                        new UnaryFastPath(grpc, frames, unary, attributes),
+                        new UnaryFastPath(grpc, frames, unary.calls(attributes)),
                         memory,
                         new StreamAdmission(grpc.connection(), account))
                 .install();

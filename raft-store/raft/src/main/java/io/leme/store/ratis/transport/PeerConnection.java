@@ -1,7 +1,7 @@
 package io.leme.store.ratis.transport;
 
+import io.leme.common.http2.EmptyFlushFilter;
 import io.leme.store.error.GrpcCode;
-import io.leme.store.net.EmptyFlushFilter;
 import io.leme.store.net.NettyPorts;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.http2;
 
+import io.leme.common.http2.UnaryFastPath;
 import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.telemetry.CallTraffic.SentMessages;
 import io.netty.buffer.ByteBuf;
@@ -8,7 +9,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.util.ReferenceCountUtil;
 import java.util.Objects;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 public final class MessageStream {
     private static final Logger LOG = LoggerFactory.getLogger(MessageStream.class);
 
-    public static final int PREFIX_BYTES = 5;
+    public static final int PREFIX_BYTES = UnaryFastPath.PREFIX_BYTES;
 
     /// The approximate number of bytes that should be sent at once.
     public static final int BATCH_BYTES = 64 * 1024;
@@ -169,16 +169,7 @@ public final class MessageStream {
     /// Runs `task` on the event loop after everything that was sent before. Does nothing if the
     /// connection is closed.
     public void execute(Runnable task) {
-        execute(context, task);
-    }
-
-    /// Runs `task` on the event loop of a connection. Does nothing if it is closed.
-    public static void execute(ChannelHandlerContext connection, Runnable task) {
-        try {
-            connection.executor().execute(task);
-        } catch (RejectedExecutionException closed) {
-            // The port is closed, and the call with it.
-        }
+        UnaryFastPath.execute(context, task);
     }
 
     /// If the stream has ended, the encoder releases the bytes.

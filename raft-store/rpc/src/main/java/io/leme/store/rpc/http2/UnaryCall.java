@@ -7,6 +7,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.netty.CallHeaders;
+import io.leme.common.http2.UnaryFastPath;
 import io.leme.store.rpc.call.RequestBuffer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.store.rpc.http2.UnaryMethods.Method;
@@ -21,16 +22,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// One call of [UnaryFastPath], as interceptors and services see it.
+/// One call of [UnaryFastPath], as interceptors and services see it. They see no difference to
+/// gRPC's own, except that the client's deadline is not applied: the client applies it itself, and
+/// the store has a timeout of its own.
 ///
 /// Threads: events arrive on the connection's event loop; any thread may respond, one at a time.
-final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
+final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> implements UnaryFastPath.Call {
     private static final Logger LOG = LoggerFactory.getLogger(UnaryCall.class);
 
     private final UnaryFastPath streams;
     private final Http2Stream stream;
     private final Method<ReqT, RespT> method;
     private final Http2Headers headers;
+    private final Attributes attributes;
     private @Nullable Listener<ReqT> listener;
     private @Nullable RequestBuffer received;
     private @Nullable ReqT request;
@@ -48,26 +52,31 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
             UnaryFastPath streams,
             Http2Stream stream,
             Method<ReqT, RespT> method,
-            Http2Headers headers) {
+            Http2Headers headers,
+            Attributes attributes) {
+        this.attributes = attributes;
         this.streams = streams;
         this.stream = stream;
         this.method = method;
         this.headers = headers;
     }
 
-    Http2Headers headers() {
+    @Override
+    public Http2Stream stream() {
+        return stream;
+    }
+
+    @Override
+    public Http2Headers headers() {
         return headers;
     }
 
-    /// Starts the call if `data` is a complete request that can be served here. Otherwise reads
-    /// nothing of it.
-    boolean start(ByteBuf data) {
-        int start = data.readerIndex();
+    @Override
+    public boolean start(ByteBuf data) {
         int length = data.readableBytes() - MessageStream.PREFIX_BYTES;
-        if (length < 0 || data.getByte(start) != 0 || data.getInt(start + 1) != length) {
-            return false;
-        }
-        received = new RequestBuffer(data.slice(start + MessageStream.PREFIX_BYTES, length));
+        received =
+                new RequestBuffer(
+                        data.slice(data.readerIndex() + MessageStream.PREFIX_BYTES, length));
         @Nullable ReqT parsed = method.descriptor().parseRequest(received);
         if (!method.isSupported(parsed)) {
             return false;
@@ -110,8 +119,8 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
         }
     }
 
-    /// Has to be called when the stream has ended. Returns false if the response had been sent.
-    boolean cancel() {
+    @Override
+    public boolean cancel() {
         if (ended) {
             return false;
         }
@@ -123,13 +132,13 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
         return true;
     }
 
-    /// Has to be called when the response has been written.
-    void complete(Status status) {
+    @Override
+    public void complete(boolean succeeded) {
         ended = true;
         if (listener != null) {
             guarded(listener::onComplete);
         }
-        if (status.isOk() && received != null) {
+        if (succeeded && received != null) {
             received.recycle();
         }
     }
@@ -186,7 +195,13 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
     }
 
     private void respond(Status status, Metadata trailers) {
-        streams.send(new UnaryResponse(streams, stream, this, message, status, trailers));
+        ByteBuf response = message;
+        if (status.isOk() && response != null) {
+            streams.respond(this, response);
+        } else {
+            ReferenceCountUtil.release(response);
+            streams.refuse(this, CallHeaders.trailersOnly(status, trailers));
+        }
     }
 
     @Override
@@ -201,7 +216,7 @@ final class UnaryCall<ReqT, RespT> extends ServerCall<ReqT, RespT> {
 
     @Override
     public Attributes getAttributes() {
-        return streams.attributes();
+        return attributes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.http2;
 
+import io.grpc.Attributes;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCallHandler;
@@ -7,6 +8,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
+import io.leme.common.http2.UnaryFastPath;
 import io.leme.store.rpc.kv.RangeHandler;
 import io.leme.store.rpc.telemetry.CallTraffic;
 import io.leme.store.rpc.telemetry.CallTraffic.MethodTracer;
@@ -56,8 +58,14 @@ public final class UnaryMethods {
         return new Method<>(method.getMethodDescriptor(), method.getServerCallHandler(), messages);
     }
 
-    /// The method at the path of a request; null if there is none.
-    @Nullable Method<?, ?> find(@Nullable CharSequence path) {
-        return path == null ? null : byPath.get(AsciiString.of(path));
+    /// @param attributes of a connection, for its calls
+    public UnaryFastPath.Calls calls(Attributes attributes) {
+        return (path, stream, headers) -> {
+            CharSequence name = headers.path();
+            Method<?, ?> method = name == null ? null : byPath.get(AsciiString.of(name));
+            return method == null
+                    ? null
+                    : new UnaryCall<>(path, stream, method, headers, attributes);
+        };
     }
 }

@@ -1,6 +1,5 @@
-package io.leme.store.rpc.http2;
+package io.leme.common.http2;
 
-import io.leme.store.net.EmptyFlushFilter;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

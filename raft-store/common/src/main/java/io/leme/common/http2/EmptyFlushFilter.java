@@ -1,4 +1,4 @@
-package io.leme.store.net;
+package io.leme.common.http2;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;

@@ -1,11 +1,8 @@
-package io.leme.store.rpc.http2;
+package io.leme.common.http2;
 
 import static io.netty.handler.codec.http2.Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE;
 import static io.netty.handler.codec.http2.Http2CodecUtil.FRAME_HEADER_LENGTH;
 
-import io.grpc.Metadata;
-import io.grpc.Status;
-import io.grpc.netty.CallHeaders;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -22,9 +19,9 @@ import io.netty.handler.codec.http2.Http2RemoteFlowController.FlowControlled;
 import io.netty.handler.codec.http2.Http2Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The response to a [UnaryCall] in HTTP/2: headers, the message, and the status as trailers. They
-/// are usually written at once. Netty's encoder writes large messages, and errors, which have no
-/// message.
+/// The response to a call of [UnaryFastPath] in HTTP/2: headers, the message, and the status as
+/// trailers. They are usually written at once. Netty's encoder writes large messages, and errors,
+/// which have no message.
 ///
 /// Belongs to the connection's event loop.
 final class UnaryResponse implements FlowControlled {
@@ -41,10 +38,9 @@ final class UnaryResponse implements FlowControlled {
 
     private final UnaryFastPath streams;
     private final Http2Stream stream;
-    private final UnaryCall<?, ?> call;
+    private final UnaryFastPath.Call call;
     private final ByteBuf message;
-    private final Status status;
-    private final Metadata trailers;
+    private final @Nullable Http2Headers error;
 
     /// The bytes of the message that are still to be sent. Netty asks for them once more after the
     /// message was released.
@@ -52,21 +48,19 @@ final class UnaryResponse implements FlowControlled {
 
     private boolean headersWritten;
 
-    /// @param message with gRPC's prefix; null for an error
+    /// @param message with gRPC's prefix
+    /// @param error the whole response of a call that has failed
     UnaryResponse(
             UnaryFastPath streams,
-            Http2Stream stream,
-            UnaryCall<?, ?> call,
-            @Nullable ByteBuf message,
-            Status status,
-            Metadata trailers) {
+            UnaryFastPath.Call call,
+            ByteBuf message,
+            @Nullable Http2Headers error) {
         this.streams = streams;
-        this.stream = stream;
+        this.stream = call.stream();
         this.call = call;
-        this.message = message == null ? Unpooled.EMPTY_BUFFER : message;
-        this.unsentBytes = this.message.readableBytes();
-        this.status = status;
-        this.trailers = trailers;
+        this.message = message;
+        this.unsentBytes = message.readableBytes();
+        this.error = error;
     }
 
     /// Encodes names and values literally, so that the block is the same on every connection: it
@@ -96,9 +90,8 @@ final class UnaryResponse implements FlowControlled {
     private void start(ChannelHandlerContext context) {
         if (stream.state() == Http2Stream.State.CLOSED) {
             message.release();
-        } else if (!status.isOk()) {
-            message.release();
-            endWith(CallHeaders.trailersOnly(status, trailers), context);
+        } else if (error != null) {
+            endWith(error, context);
         } else if (unsentBytes <= DEFAULT_MAX_FRAME_SIZE) {
             streams.encoder().flowController().addFlowControlled(stream, this);
         } else {
@@ -114,7 +107,7 @@ final class UnaryResponse implements FlowControlled {
     }
 
     private void endWith(Http2Headers headers, ChannelHandlerContext context) {
-        call.complete(status);
+        call.complete(error == null);
         var _ =
                 streams.encoder()
                         .writeHeaders(context, stream.id(), headers, 0, true, context.newPromise());
@@ -177,7 +170,7 @@ final class UnaryResponse implements FlowControlled {
     @Override
     public void writeComplete() {
         message.release();
-        call.complete(status);
+        call.complete(true);
         streams.end(stream);
     }
 

@@ -1,4 +1,4 @@
-package io.leme.store.rpc.http2;
+package io.leme.common.http2;
 
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2CodecUtil;

@@ -1,8 +1,5 @@
-package io.leme.store.rpc.http2;
+package io.leme.common.http2;
 
-import io.grpc.Attributes;
-import io.grpc.netty.GrpcHttp2ConnectionHandler;
-import io.leme.store.rpc.http2.UnaryMethods.Method;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -10,6 +7,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
@@ -17,22 +15,25 @@ import io.netty.util.AsciiString;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Serves the unary calls of one HTTP/2 connection without gRPC's transport, which creates streams,
-/// queues, tasks and promises for everything that a call can be. These calls are one message that
-/// comes in and one write that goes out.
+/// Serves the unary calls of one HTTP/2 connection below its server, which creates streams, queues,
+/// tasks and promises for everything that a call can be. These calls are one message that comes in
+/// and one write that goes out.
 ///
 /// A call is served here if its request is uncompressed and ends with the stream, in one frame or
-/// in those that [RequestJoiner] joins, as nearly all do. All other calls are passed to gRPC as if
-/// they had just arrived. Interceptors and services see no difference, except that the client's
-/// deadline is not applied: the client applies it itself, and the store has a timeout of its own.
+/// in those that [RequestJoiner] joins, as nearly all do. All other calls are passed to the server
+/// as if they had just arrived.
 ///
-/// Threads: the connection's event loop; [#send] on any thread.
+/// Threads: the connection's event loop; [#respond] and [#refuse] on any thread.
 public final class UnaryFastPath {
+    /// The flag of compression and the length, before each message.
+    public static final int PREFIX_BYTES = 5;
+
     private static final AsciiString POST = HttpMethod.POST.asciiName();
     private static final AsciiString GRPC = AsciiString.of("application/grpc");
     private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
@@ -42,10 +43,9 @@ public final class UnaryFastPath {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnaryFastPath.class);
 
-    private final GrpcHttp2ConnectionHandler handler;
+    private final Http2ConnectionHandler handler;
     private final FrameCoalescer frames;
-    private final UnaryMethods methods;
-    private final Attributes attributes;
+    private final Calls calls;
     private final Http2Connection.PropertyKey callKey;
 
     private final Queue<UnaryResponse> responses = new ConcurrentLinkedQueue<>();
@@ -57,63 +57,104 @@ public final class UnaryFastPath {
 
     private boolean firstSent;
 
-    /// @param attributes the attributes of the connection, for its calls
-    public UnaryFastPath(
-            GrpcHttp2ConnectionHandler handler,
-            FrameCoalescer frames,
-            UnaryMethods methods,
-            Attributes attributes) {
+    /// Selects the calls that are served here.
+    @FunctionalInterface
+    public interface Calls {
+        /// @return null if the call is not one of them
+        @Nullable Call open(UnaryFastPath path, Http2Stream stream, Http2Headers headers);
+    }
+
+    /// A call whose headers have arrived.
+    public interface Call {
+        Http2Stream stream();
+
+        Http2Headers headers();
+
+        /// Starts the call, if it can be served here.
+        ///
+        /// @param request one whole message with its prefix. It is valid until this returns, and
+        ///   its indexes must not be moved.
+        boolean start(ByteBuf request);
+
+        /// The stream has ended. Returns false if the response had been sent.
+        boolean cancel();
+
+        /// The response has been written.
+        void complete(boolean succeeded);
+    }
+
+    public UnaryFastPath(Http2ConnectionHandler handler, FrameCoalescer frames, Calls calls) {
         this.handler = handler;
         this.frames = frames;
-        this.methods = methods;
-        this.attributes = attributes;
+        this.calls = calls;
         this.callKey = handler.connection().newKey();
     }
 
     /// Whether the headers belong to a call that may be served here. If so, they are kept until the
     /// request arrives.
-    public boolean tryAccept(ChannelHandlerContext grpc, int id, Http2Headers headers) {
-        Method<?, ?> method = methods.find(headers.path());
-        if (method == null
-                || !POST.contentEquals(headers.method())
+    public boolean tryAccept(ChannelHandlerContext server, int id, Http2Headers headers) {
+        if (!POST.contentEquals(headers.method())
                 || !GRPC.contentEquals(headers.get(HttpHeaderNames.CONTENT_TYPE))
                 || headers.contains(ENCODING)) {
             return false;
         }
-        context = grpc;
+        context = server;
         Http2Stream stream = handler.connection().stream(id);
-        stream.setProperty(callKey, new UnaryCall<>(this, stream, method, headers));
-        return true;
+        Call call = calls.open(this, stream, headers);
+        if (call != null) {
+            stream.setProperty(callKey, call);
+        }
+        return call != null;
     }
 
     /// Starts the call that waits for this request, if there is one and the request is complete.
+    /// Otherwise reads nothing of it.
     public boolean tryStart(int id, ByteBuf data, boolean endOfStream) {
-        UnaryCall<?, ?> call = handler.connection().stream(id).getProperty(callKey);
-        return call != null && endOfStream && call.start(data);
+        Call call = handler.connection().stream(id).getProperty(callKey);
+        int length = data.readableBytes() - PREFIX_BYTES;
+        return call != null
+                && endOfStream
+                && length >= 0
+                && data.getByte(data.readerIndex()) == 0
+                && data.getInt(data.readerIndex() + 1) == length
+                && call.start(data);
     }
 
-    /// Whether the stream has a call that was accepted here, and neither started nor passed on.
+    /// Whether the stream has a call that was accepted here, and not passed on.
     public boolean isWaiting(int id) {
         return handler.connection().stream(id).getProperty(callKey) != null;
     }
 
-    /// The headers of a waiting call, which is passed to gRPC.
+    /// The headers of a waiting call, which is passed to the server.
     public Http2Headers takeHeaders(int id) {
-        return handler.connection().stream(id).<UnaryCall<?, ?>>removeProperty(callKey).headers();
+        return handler.connection().stream(id).<Call>removeProperty(callKey).headers();
     }
 
     /// Cancels the call of a stream that has closed before its response was sent.
     public void closed(Http2Stream stream) {
-        UnaryCall<?, ?> call = stream.getProperty(callKey);
+        Call call = stream.getProperty(callKey);
         if (call != null && call.cancel() && handler.connection().goAwaySent()) {
-            // After GOAWAY, gRPC closes the connection with its last stream, but does not see the
-            // end of streams that it does not know.
+            // After GOAWAY, the server closes the connection with its last stream, but does not see
+            // the end of streams that it does not know.
             execute(() -> handler.closeStream(stream, frames.written()));
         }
     }
 
-    /// Sends a response. Responses that are sent shortly after each other share a flush.
-    void send(UnaryResponse response) {
+    /// Ends a call with its response. Responses that follow each other closely share a flush.
+    ///
+    /// @param message with its prefix; it is released
+    public void respond(Call call, ByteBuf message) {
+        send(new UnaryResponse(this, call, message, null));
+    }
+
+    /// Ends a call with an error.
+    ///
+    /// @param headers of a response without a message, with the status
+    public void refuse(Call call, Http2Headers headers) {
+        send(new UnaryResponse(this, call, Unpooled.EMPTY_BUFFER, headers));
+    }
+
+    private void send(UnaryResponse response) {
         responses.add(response);
         scheduleBatch();
     }
@@ -173,10 +214,6 @@ public final class UnaryFastPath {
         }
     }
 
-    Attributes attributes() {
-        return attributes;
-    }
-
     Http2ConnectionEncoder encoder() {
         return handler.encoder();
     }
@@ -186,18 +223,27 @@ public final class UnaryFastPath {
     }
 
     /// A buffer for a response of `bytes`.
-    ByteBuf buffer(int bytes) {
+    public ByteBuf buffer(int bytes) {
         return bytes <= MAX_HEAP_BYTES
                 ? Unpooled.buffer(bytes)
                 : context().alloc().directBuffer(bytes);
     }
 
-    boolean isOnEventLoop() {
+    public boolean isOnEventLoop() {
         return context().executor().inEventLoop();
     }
 
-    void execute(Runnable task) {
-        MessageStream.execute(context(), task);
+    public void execute(Runnable task) {
+        execute(context(), task);
+    }
+
+    /// Runs `task` on the event loop of a connection. Does nothing if it is closed.
+    public static void execute(ChannelHandlerContext connection, Runnable task) {
+        try {
+            connection.executor().execute(task);
+        } catch (RejectedExecutionException closed) {
+            // The port is closed, and the call with it.
+        }
     }
 
     private ChannelHandlerContext context() {

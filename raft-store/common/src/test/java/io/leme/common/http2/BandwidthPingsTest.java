@@ -1,4 +1,4 @@
-package io.leme.store.rpc.http2;
+package io.leme.common.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,6 +1,5 @@
-package io.leme.store.rpc.http2;
+package io.leme.common.http2;
 
-import io.grpc.netty.NettyServerBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.codec.http2.Http2Connection;
@@ -9,20 +8,16 @@ import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 
 /// Joins the frames of a request for [UnaryFastPath], because Go's client cuts everything above 16
-/// KB, such as most pods. [MessageAdmission] has reserved the memory. Belongs to the connection's
-/// event loop.
+/// KB, such as most pods. Belongs to the connection's event loop.
 public final class RequestJoiner {
-    /// A joined request must fit into the flow-control window, because held frames are not
-    /// acknowledged.
-    private static final int MAX_BYTES = NettyServerBuilder.DEFAULT_FLOW_CONTROL_WINDOW;
-
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey key;
     private final long maxBytes;
 
-    /// @param maxMessageBytes gRPC's size limit, which the fast path does not check
-    public RequestJoiner(Http2Connection connection, long maxMessageBytes) {
-        this.maxBytes = Math.min(MAX_BYTES, maxMessageBytes);
+    /// @param maxBytes of a joined request. It must fit into the flow-control window, because held
+    ///   frames are not acknowledged.
+    public RequestJoiner(Http2Connection connection, long maxBytes) {
+        this.maxBytes = maxBytes;
         this.connection = connection;
         this.key = connection.newKey();
     }
@@ -59,8 +54,8 @@ public final class RequestJoiner {
 
     /// The size of the first message with its prefix; 0 if the prefix is not complete.
     private static long announcedBytes(ByteBuf bytes) {
-        return bytes.readableBytes() < MessageStream.PREFIX_BYTES
+        return bytes.readableBytes() < UnaryFastPath.PREFIX_BYTES
                 ? 0
-                : MessageStream.PREFIX_BYTES + bytes.getUnsignedInt(bytes.readerIndex() + 1);
+                : UnaryFastPath.PREFIX_BYTES + bytes.getUnsignedInt(bytes.readerIndex() + 1);
     }
 }
