@@ -321,9 +321,9 @@ public final class BenchCommands {
             """
             Runs Kubernetes clients on two gateways and three members under random faults.
             Checks linearizability, lists, watches, the delay of role and policy changes,
-            cluster IPs, node ports, quotas and liveness. etcd clients check the keys,
-            watches, leases and locks of two namespaces meanwhile. The second gateway reads
-            all kinds through its index.
+            cluster IPs, node ports, quotas and liveness. Clients of gRPC and REST check the
+            keys, watches, leases, locks and elections of two namespaces meanwhile, and give
+            up some of their calls. The second gateway reads all kinds through its index.
             $ leme bench verify gateway --faults kill,long-cut
             * --faults LIST  Any of kill, pause, cut, long-cut, partial-cut, delay,
                 connection-reset, damaged-index, deleted-index, full-index, foreign-index

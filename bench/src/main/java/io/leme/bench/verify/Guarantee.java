@@ -21,6 +21,7 @@ public enum Guarantee {
     ANSWERS,
 
     // Those of gateways.
+    ABANDONED_WRITES,
     RULES,
     ALLOCATIONS,
     QUOTA,

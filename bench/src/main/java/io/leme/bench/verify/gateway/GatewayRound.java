@@ -13,14 +13,18 @@ import io.leme.bench.verify.RoundReport;
 import io.leme.bench.verify.recording.RecordedHistory;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.bench.verify.store.HistoryChecks;
+import io.leme.bench.verify.store.RestEndpoint;
 import io.leme.common.lifecycle.Closer;
 import io.leme.testbed.cluster.DataDirectory;
 import io.leme.testbed.cluster.FaultyGateway;
 import io.leme.testbed.cluster.GrpcEndpoint;
+import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.cluster.LocalCluster.Network;
 import io.leme.testbed.cluster.LocalServer;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.cluster.StoreLinks;
 import io.leme.testbed.fault.ClientFaults;
 import io.leme.testbed.fault.FaultKind;
 import io.leme.testbed.fault.GatewayFaultKind;
@@ -31,12 +35,16 @@ import io.leme.testbed.http.OutgoingRequest;
 import io.leme.testbed.load.Connections;
 import io.leme.testbed.load.Polling;
 import io.leme.testbed.load.Target;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +52,7 @@ import java.util.StringJoiner;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
 
 /// A round on two gateways and three members. The second gateway lags throughout, and reads all
 /// kinds through its index. At the end, the store is restored under both.
@@ -65,16 +74,19 @@ public record GatewayRound(
         ServerProgram leme = ServerProgram.leme(javaOptions);
         try (var cluster = LocalCluster.start(leme, MEMBERS, plan.directory(), Network.FAULTY);
                 var closer = new Closer()) {
-            List<FaultyGateway> gateways = start(cluster.clientUrls(), plan.directory(), closer);
+            StoreTap tap = closer.add(new StoreTap());
+            List<FaultyGateway> gateways =
+                    start(cluster.clientUrls(), tap, plan.directory(), closer);
             var servers = new ArrayList<LocalServer>(cluster.members());
             gateways.forEach(each -> servers.add(each.server()));
             RoundContext round = closer.add(new RoundContext(plan, () -> servers));
-            return List.of(round.report(run(cluster, gateways, round, closer)));
+            return List.of(round.report(run(cluster, gateways, tap, round, closer)));
         }
     }
 
     /// Starts `g1` and `g2`, and returns when both are ready.
-    private List<FaultyGateway> start(List<URI> members, Path directory, Closer closer)
+    private List<FaultyGateway> start(
+            List<URI> members, StoreTap tap, Path directory, Closer closer)
             throws IOException, InterruptedException {
         String administrator = GatewayCaller.tokenOf(ADMINISTRATOR) + "," + ADMINISTRATOR;
         String tenant = GatewayCaller.tokenOf(TENANT) + "," + TENANT;
@@ -85,11 +97,11 @@ public record GatewayRound(
                         "--service-cluster-ip-range=" + ScarcityClient.SERVICE_NETWORK);
         Path first = directory.resolve("g1");
         Path second = directory.resolve("g2");
-        var g1 = closer.add(FaultyGateway.start(first, members, javaOptions, flags));
+        var g1 = closer.add(start(first, members, tap, flags));
         g1.copyKeysTo(second);
         List<String> indexed =
                 Stream.concat(flags.stream(), Stream.of("--watch-cache=false")).toList();
-        var g2 = closer.add(FaultyGateway.start(second, members, javaOptions, indexed));
+        var g2 = closer.add(start(second, members, tap, indexed));
         g1.server().awaitReady();
         g2.server().awaitReady();
         if (gatewayFaults.contains(GatewayFaultKind.FOREIGN_INDEX)) {
@@ -97,6 +109,16 @@ public record GatewayRound(
             DataDirectory.copy(g1.server().beside(".foreign"), g2.server().beside(".foreign"));
         }
         return List.of(g1, g2);
+    }
+
+    private FaultyGateway start(Path home, List<URI> members, StoreTap tap, List<String> flags)
+            throws IOException {
+        var links = new StoreLinks(members);
+        int port = ServerPorts.next();
+        var server =
+                LocalApiServer.gateway(
+                        home, Target.plain(tap.before(links.urls())), port, javaOptions, flags);
+        return new FaultyGateway(server, links, ServerPorts.url("https", port));
     }
 
     /// Runs a gateway of another cluster until it has indexed its namespaces.
@@ -121,7 +143,11 @@ public record GatewayRound(
 
     /// @return the title of the report, with the amount of data that the checks covered
     private String run(
-            LocalCluster cluster, List<FaultyGateway> gateways, RoundContext round, Closer closer)
+            LocalCluster cluster,
+            List<FaultyGateway> gateways,
+            StoreTap tap,
+            RoundContext round,
+            Closer closer)
             throws IOException, InterruptedException {
         var objects = Recording.ofStore(round, cluster::members);
         var callers = new ArrayList<GatewayCaller>();
@@ -133,9 +159,13 @@ public record GatewayRound(
             return "2 gateways";
         }
         var namespaces = new ArrayList<Recording>();
+        var rest = new HashMap<GrpcEndpoint, RestEndpoint>();
         for (String name : GatewayTraffic.NAMESPACES) {
             var endpoints = gateways.stream().map(each -> connect(each, name, closer)).toList();
             namespaces.add(new Recording(round, name, () -> endpoints));
+            for (int i = 0; i < gateways.size(); i++) {
+                rest.put(endpoints.get(i), closer.add(connectRest(gateways.get(i), name)));
+            }
         }
         // Short lags are drawn more often, because they leave more requests to collide.
         double factor =
@@ -146,7 +176,7 @@ public record GatewayRound(
         var faults = new StoreFaults(cluster, round.plan().directory());
         BooleanSupplier due =
                 () -> faults.allowService() && gateways.stream().anyMatch(GatewayRound::canServe);
-        var traffic = new GatewayTraffic(callers, objects, namespaces, due);
+        var traffic = new GatewayTraffic(callers, objects, namespaces, rest, due);
         List<NamedFault> types = new ArrayList<>(faults.types(memberFaults));
         types.addAll(ClientFaults.ofGateways(gateways, gatewayFaults, LONG_CUT));
         new FaultSchedule(types, traffic, round).run(round.plan().duration(), false);
@@ -160,7 +190,14 @@ public record GatewayRound(
 
         var keys = new StringJoiner("; ");
         for (Recording each : namespaces) {
-            keys.add(each.namespace() + ": " + HistoryChecks.describe(HistoryChecks.check(each)));
+            tap.departures().forEach(each::add);
+            RecordedHistory checked = HistoryChecks.check(each);
+            keys.add(
+                    "%s: %s, %s"
+                            .formatted(
+                                    each.namespace(),
+                                    HistoryChecks.describe(checked),
+                                    HistoryChecks.describeGatewayClients(checked)));
         }
         objects.catchUp();
         RecordedHistory history = objects.check(GatewayChecks::violations, GatewayAnomalies.ALL);
@@ -171,6 +208,16 @@ public record GatewayRound(
 
     private static boolean canServe(FaultyGateway gateway) {
         return !gateway.server().isClaimed() && gateway.server().isReady();
+    }
+
+    private static RestEndpoint connectRest(FaultyGateway gateway, String namespace)
+            throws IOException {
+        var tls =
+                SslContextBuilder.forClient()
+                        .sslProvider(SslProvider.JDK)
+                        .trustManager(gateway.server().file("pki/ca.crt").toFile());
+        SSLContext context = ((JdkSslContext) tls.build()).context();
+        return new RestEndpoint(gateway.url(), context, namespace, GatewayCaller.tokenOf(TENANT));
     }
 
     /// Connects the tenant to etcd's API of a namespace.

@@ -8,10 +8,14 @@ import io.leme.bench.verify.gateway.ConfigMapCall.Answer;
 import io.leme.bench.verify.gateway.RuleBoundCheck.TightenedRule;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.bench.verify.store.KeyTraffic;
+import io.leme.bench.verify.store.RestEndpoint;
+import io.leme.testbed.cluster.GrpcEndpoint;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -43,11 +47,13 @@ final class GatewayTraffic implements SystemUnderFaults {
     /// Starts the clients, which need what [#prepare] creates.
     ///
     /// @param objects the recording of the whole store
+    /// @param rest the REST API beside each endpoint of a namespace
     /// @param due whether the present faults leave a gateway that can serve
     GatewayTraffic(
             List<GatewayCaller> gateways,
             Recording objects,
             List<Recording> namespaces,
+            Map<GrpcEndpoint, RestEndpoint> rest,
             BooleanSupplier due) {
         this.gateways = gateways;
         this.objects = objects;
@@ -56,7 +62,11 @@ final class GatewayTraffic implements SystemUnderFaults {
         this.threads = round.newClients();
         int rate = round.plan().rate();
         for (Recording namespace : namespaces) {
-            keys.add(new KeyTraffic(namespace, Math.ceilDiv(rate, namespaces.size())));
+            int eachApi = Math.ceilDiv(rate, 2 * namespaces.size());
+            keys.add(new KeyTraffic(namespace, eachApi));
+            var own = new LinkedHashMap<GrpcEndpoint, RestEndpoint>();
+            namespace.servers().forEach(each -> own.put(each, rest.get(each)));
+            keys.getLast().addGatewayClients(own, eachApi);
         }
         // A gateway that was cut off then can't always resume its watches.
         keys.getFirst().compact(objects, namespaces);

@@ -31,6 +31,8 @@ public final class HistoryChecks {
         found.addAll(new LeaseCheck(history, firstSeen).run());
         new WatchCheck(history, found).run();
         new LockCheck(history).run(found);
+        new TenureCheck(history, firstSeen, found).run();
+        new AbandonedWriteCheck(history).run(found);
         return found;
     }
 
@@ -43,6 +45,17 @@ public final class HistoryChecks {
                         history.all(WatchRecord.class).size(),
                         leases.distinct().count(),
                         new LockCheck(history).guardedWrites().size());
+    }
+
+    /// The amount of data that only the checks of a namespace cover.
+    public static String describeGatewayClients(RecordedHistory history) {
+        return "%d calls over REST, %d tenures, %d abandoned writes"
+                .formatted(
+                        history.all(KvCall.class).stream()
+                                .filter(call -> call.overRest() && call.outcome().isAnswered())
+                                .count(),
+                        history.all(TenureCheck.Tenure.class).size(),
+                        history.all(AbandonedWriteCheck.Abandonment.class).size());
     }
 
     /// Checks that a restored cluster began with the keys of some revision of the history. Leases

@@ -14,6 +14,15 @@ final class KeyLayout {
     /// The name of the lock. The store names its keys `lock/LEASE`.
     static final String LOCK = "lock";
 
+    /// A second lock, whose clients give up calls and repeat them.
+    static final String MUTEX = "mutex";
+
+    /// The name of the election, whose clients do that too.
+    static final String ELECTION = "election";
+
+    /// Each is put by one client that gives up calls.
+    static final String IMPATIENT = "impatient/";
+
     /// Written by the holder of the lock.
     static final String GUARDED = "guarded";
 
@@ -25,6 +34,11 @@ final class KeyLayout {
 
     static ByteString bytes(String key) {
         return ByteString.copyFromUtf8(key);
+    }
+
+    /// Whether the key may be deleted and put again while its lease lasts.
+    static boolean isCandidateKey(ByteString key) {
+        return key.startsWith(bytes(MUTEX + "/")) || key.startsWith(bytes(ELECTION + "/"));
     }
 
     static boolean isLockKey(ByteString key) {

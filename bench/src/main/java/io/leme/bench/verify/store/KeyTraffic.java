@@ -1,16 +1,19 @@
 package io.leme.bench.verify.store;
 
+import com.google.protobuf.ByteString;
 import io.leme.bench.verify.ClientThreads;
 import io.leme.bench.verify.RoundContext;
 import io.leme.bench.verify.recording.RecordedHistory.Compaction;
 import io.leme.bench.verify.recording.Recording;
 import io.leme.bench.verify.store.RoamingCaller.TimedCall;
 import io.leme.common.lifecycle.Waiting.BlockingStep;
+import io.leme.testbed.cluster.GrpcEndpoint;
 import io.leme.testbed.cluster.LocalMember;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
@@ -45,7 +48,7 @@ public final class KeyTraffic {
         this.recording = recording;
         this.round = recording.round();
         this.clients = round.newClients();
-        start(Math.ceilDiv(rate, (int) Duration.ofSeconds(1).dividedBy(KV_PAUSE)), this::kvClient);
+        start(kvClients(rate), () -> kvClient(caller()));
         start(scaled(LEASE_CLIENTS, rate), () -> leaseClient()::holdKeys);
         start(scaled(LOCK_CLIENTS, rate), () -> leaseClient()::holdLock);
         start(scaled(WATCH_CLIENTS, rate), () -> watchClient()::watchOnOneStream);
@@ -84,8 +87,11 @@ public final class KeyTraffic {
         return new WatchClient(caller(), recording, round.newRandom(), clients::isStopped);
     }
 
-    private BlockingStep kvClient() {
-        RoamingCaller caller = caller();
+    private static int kvClients(int rate) {
+        return Math.ceilDiv(rate, (int) Duration.ofSeconds(1).dividedBy(KV_PAUSE));
+    }
+
+    private BlockingStep kvClient(RoamingCaller caller) {
         var requests = new RandomKvRequests(recording, round.newRandom());
         return () -> {
             KvCall call = caller.send(requests.next());
@@ -94,6 +100,37 @@ public final class KeyTraffic {
                 caller.pause(KV_PAUSE.minusNanos(call.returned() - call.invoked()));
             }
         };
+    }
+
+    /// Adds the clients that only a namespace has: those of REST, of an election, and those that
+    /// give up calls.
+    ///
+    /// @param rest the REST API of each of its gateways
+    /// @param rate the most requests for keys in a second
+    public void addGatewayClients(Map<GrpcEndpoint, RestEndpoint> rest, int rate) {
+        Supplier<RoamingCaller> overRest =
+                () -> new RoamingCaller(recording::servers, recording, rest);
+        start(kvClients(rate), () -> kvClient(overRest.get()));
+        clients.repeat(new LeaseClient(overRest.get(), recording, round.newRandom())::holdKeys);
+        clients.repeat(new LeaseClient(overRest.get(), recording, round.newRandom())::holdLock);
+        for (RestEndpoint gateway : rest.values()) {
+            WatchClient watcher = watchClient();
+            clients.repeat(() -> watcher.watchOverRest(gateway));
+        }
+        for (Supplier<RoamingCaller> api :
+                List.<Supplier<RoamingCaller>>of(this::caller, overRest)) {
+            ByteString key = KeyLayout.bytes(KeyLayout.IMPATIENT + round.uniqueValue());
+            clients.repeat(KV_PAUSE, new ImpatientWriter(api.get(), recording, key)::write);
+            clients.repeat(KV_PAUSE, candidate(api.get())::holdMutex);
+            clients.repeat(KV_PAUSE, candidate(caller())::lead);
+            clients.repeat(KV_PAUSE.multipliedBy(2), candidate(api.get())::ask);
+        }
+        clients.repeat(KV_PAUSE, candidate(caller())::observe);
+    }
+
+    private CandidateClient candidate(RoamingCaller caller) {
+        var leases = new LeaseClient(caller, recording, round.newRandom());
+        return new CandidateClient(caller, leases, recording, round.newRandom());
     }
 
     /// Adds clients that have stayed at the source. They only write, because a fenced source serves

@@ -10,19 +10,40 @@ import io.leme.wire.rpc.TxnResponse;
 import java.util.Optional;
 
 /// A request for keys and its outcome. A put, a range or a deletion is a transaction of one
-/// request. A request that has failed may still take effect, at any later time.
+/// request. A request that has failed may still take effect at any later time, unless it was
+/// refused.
 record KvCall(
         String member,
         long invoked,
         long returned,
         TxnRequest request,
-        CallOutcome<TxnResponse> outcome) {
+        CallOutcome<TxnResponse> outcome,
+        boolean overRest) {
+    KvCall(
+            String member,
+            long invoked,
+            long returned,
+            TxnRequest request,
+            CallOutcome<TxnResponse> outcome) {
+        this(member, invoked, returned, request, outcome, false);
+    }
+
+    /// Whether the error promises that nothing was written.
+    boolean isRefused() {
+        return overRest && RestEndpoint.isRefusal(outcome);
+    }
+
+    /// The part of a response that the API of this call reports.
+    TxnResponse reported(TxnResponse response) {
+        return overRest ? RestMessages.reported(request, response) : response;
+    }
+
     KvCall with(TxnRequest.Builder other) {
-        return new KvCall(member, invoked, returned, other.build(), outcome);
+        return new KvCall(member, invoked, returned, other.build(), outcome, overRest);
     }
 
     KvCall with(CallOutcome<TxnResponse> other) {
-        return new KvCall(member, invoked, returned, request, other);
+        return new KvCall(member, invoked, returned, request, other, overRest);
     }
 
     /// That of the response; 0 for a call that has failed.

@@ -40,6 +40,7 @@ final class LeaseCheck {
         Event first = commit.events().getFirst();
         ByteString key = first.getKv().getKey();
         return KeyLayout.isLockKey(key)
+                || KeyLayout.isCandidateKey(key)
                 || (first.getType() == Event.EventType.DELETE
                         && KeySpan.ofPrefix(KeyLayout.LEASED).contains(key));
     }
@@ -54,7 +55,8 @@ final class LeaseCheck {
         for (Commit commit : history.changes()) {
             if (commit.events().getFirst().getType() == Event.EventType.PUT) {
                 checkPut(commit);
-            } else if (isMadeByStore(commit)) {
+            } else if (isMadeByStore(commit)
+                    && !KeyLayout.isCandidateKey(commit.events().getFirst().getKv().getKey())) {
                 checkEnd(commit);
             }
         }

@@ -96,7 +96,7 @@ record LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator ra
         return Transactions.put(KeyLayout.bytes(key), recording.round().uniqueValue());
     }
 
-    private Optional<Long> grant() {
+    Optional<Long> grant() {
         var request = LeaseGrantRequest.newBuilder().setTTL(TIME_TO_LIVE.toSeconds()).build();
         var call = caller.call(LeaseGrpc.getLeaseGrantMethod(), request);
         Optional<LeaseGrantResponse> granted = call.outcome().value();
@@ -107,7 +107,7 @@ record LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator ra
         return granted.map(LeaseGrantResponse::getID);
     }
 
-    private void renew(long lease) {
+    void renew(long lease) {
         caller.pause(STEP);
         var request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
         var call = caller.call(LeaseGrpc.getLeaseKeepAliveMethod(), request);
@@ -120,7 +120,7 @@ record LeaseClient(RoamingCaller caller, Recording recording, RandomGenerator ra
     }
 
     /// @param released from when on the lease or its lock may end
-    private void revoke(long lease, long released) {
+    void revoke(long lease, long released) {
         recording.add(new LeaseFact(lease, Kind.RELEASED, released));
         var request = LeaseRevokeRequest.newBuilder().setID(lease).build();
         var call = caller.call(LeaseGrpc.getLeaseRevokeMethod(), request);

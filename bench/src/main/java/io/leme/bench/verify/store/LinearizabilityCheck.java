@@ -47,7 +47,7 @@ final class LinearizabilityCheck {
     List<GuaranteeViolation> run() {
         for (KvCall call : history.all(KvCall.class)) {
             Optional<TxnResponse> response = call.outcome().value();
-            if (response.isEmpty()) {
+            if (response.isEmpty() && !call.isRefused()) {
                 addFailed(call);
             }
             response.map(answer -> problem(call, answer))
@@ -84,7 +84,8 @@ final class LinearizabilityCheck {
             Commit other = history.commit(revision);
             return Optional.of("the history has another write, " + MessageText.of(other));
         }
-        if (!effect.response().equals(Transactions.withoutHeaders(response))) {
+        if (!call.reported(effect.response())
+                .equals(call.reported(Transactions.withoutHeaders(response)))) {
             return Optional.of("expected {" + MessageText.of(effect.response()) + "}");
         }
         long nextSeen = firstSeen.firstNanos(before + 1);

@@ -41,6 +41,13 @@ record WatchClient(
         }
     }
 
+    void watchOverRest(RestEndpoint gateway) {
+        var duration = Duration.ofMillis(random.nextInt(MAX_STREAM_MILLIS));
+        gateway.watch(request(1).toBuilder().clearFilters().build(), duration)
+                .ifPresent(recording::add);
+        caller.pause(PROGRESS_INTERVAL);
+    }
+
     /// Starts now, in the past, which may be compacted, or in the future.
     private WatchCreateRequest request(long id) {
         KeySpan span = random.nextInt(5) == 0 ? KeySpan.ALL : RandomKvRequests.anySpan(random);

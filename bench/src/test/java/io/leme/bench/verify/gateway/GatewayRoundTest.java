@@ -43,6 +43,7 @@ class GatewayRoundTest {
         assertThat(report.anomalies())
                 .extracting(InjectedAnomaly::name)
                 .contains("foreign write in team-a", "lost write in team-b")
+                .anyMatch(name -> name.startsWith("refused but written in team-"))
                 .anyMatch(name -> !name.contains(" in team-"));
     }
 }

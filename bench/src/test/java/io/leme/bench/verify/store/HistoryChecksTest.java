@@ -6,6 +6,7 @@ import static io.leme.bench.verify.store.HistoryScript.put;
 import static io.leme.bench.verify.store.HistoryScript.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.grpc.Status.Code;
 import io.leme.bench.verify.Guarantee;
 import io.leme.bench.verify.RoundReport.GuaranteeViolation;
 import io.leme.bench.verify.recording.Anomaly;
@@ -18,6 +19,7 @@ import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchResponse;
+import java.time.Duration;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -215,6 +217,98 @@ class HistoryChecksTest {
     }
 
     @Test
+    void aWriteThatRestRefusedTakesNoEffect() {
+        script.failOverRest(put("data/a", "1", 0), Code.UNKNOWN);
+        script.apply(put("data/a", "1", 0));
+        script.failOverRest(put("data/a", "2", 0), Code.RESOURCE_EXHAUSTED);
+        assertCorrect();
+        script.apply(put("data/a", "2", 0));
+        assertBroken("linearizability", "no matching request");
+    }
+
+    @Test
+    void anAbandonedWriteReplacesALaterOneOnlyIfItHadBeenSent() {
+        script.sendToStore("sent");
+        script.abandon("impatient/a", "sent");
+        script.abandon("impatient/a", "kept");
+        script.pass(AbandonedWriteCheck.GRACE);
+        script.call(put("impatient/a", "later", 0));
+        script.apply(put("impatient/a", "sent", 0));
+        script.sendToStore("kept");
+        assertCorrect();
+        script.apply(put("impatient/a", "kept", 0));
+        assertBroken("abandoned writes", "was sent after its call had ended");
+    }
+
+    @Test
+    void aSecondLeaderHasToWaitForTheEndOfTheFirstLease() {
+        script.lease(7, 20);
+        script.lease(8, 1000);
+        script.lease(9, 1000);
+        script.apply(put("election/7", "a", 7));
+        script.apply(put("election/8", "b", 8));
+        script.apply(put("election/9", "c", 9));
+        script.grantTenure("election/7", 7, 2);
+        script.pass(Duration.ofNanos(20));
+        script.apply(delete(KeySpan.of(KeyLayout.bytes("election/7"))));
+        script.grantTenure("election/8", 8, 3);
+        assertCorrect();
+        script.grantTenure("election/9", 9, 4);
+        assertBroken("locks", "held twice");
+    }
+
+    @Test
+    void fencingTokensRise() {
+        script.lease(7, 1000);
+        script.lease(8, 1000);
+        script.apply(put("mutex/7", "", 7));
+        script.apply(put("mutex/8", "", 8));
+        script.grantTenure("mutex/8", 8, 3);
+        script.leaseFact(8, Kind.RELEASED, 0);
+        script.grantTenure("mutex/7", 7, 2);
+        assertBroken("locks", "has not risen");
+    }
+
+    @Test
+    void aFencingTokenIsTheRevisionThatCreatedItsKey() {
+        script.apply(put("mutex/7", "", 7));
+        script.apply(put("mutex/7", "", 7));
+        script.grantTenure("mutex/7", 7, 2);
+        assertCorrect();
+        script.grantTenure("mutex/7", 7, 3);
+        assertBroken("locks", "has not created the key");
+    }
+
+    @Test
+    void aWaiterMayLoseItsKeyButNotAHolder() {
+        TxnRequest leave = delete(KeySpan.of(KeyLayout.bytes("mutex/7")));
+        script.lease(7, 1000);
+        script.apply(put("mutex/7", "", 7));
+        script.apply(leave);
+        script.apply(put("mutex/7", "", 7));
+        script.grantTenure("mutex/7", 7, 4);
+        assertCorrect();
+        script.apply(leave);
+        assertBroken("locks", "neither released nor expired");
+    }
+
+    @Test
+    void onlyThePresentValueOfTheOldestKeyIsNamedAsTheLeader() {
+        script.apply(put("election/7", "a", 7));
+        script.apply(put("election/8", "b", 8));
+        script.seeLeader("election/7", 2, "a", 0);
+        script.apply(put("election/7", "c", 7));
+        script.seeLeader("election/7", 2, "c", 2);
+        assertCorrect();
+        script.seeLeader("election/7", 2, "a", 0);
+        script.seeLeader("election/8", 3, "b", 0);
+        script.seeLeader("election/7", 2, "c", 3);
+        assertThat(HistoryChecks.violations(script.history()))
+                .extracting(GuaranteeViolation::guarantee)
+                .containsExactly(Guarantee.LOCKS, Guarantee.LOCKS, Guarantee.LOCKS);
+    }
+
+    @Test
     void aGapHidesNoAcknowledgedWrite() {
         script.gap();
         script.call(put("data/a", "1", 0));
@@ -263,6 +357,19 @@ class HistoryChecksTest {
         script.call(guardedBy("lock/8"));
         script.apply(delete(KeySpan.of(KeyLayout.bytes("lock/8"))));
         script.call(guardedBy("lock/9"));
+        for (int lease = 10; lease <= 11; lease++) {
+            String key = "mutex/" + lease;
+            script.lease(lease, 1000);
+            long token = script.apply(put(key, "", lease)).getHeader().getRevision();
+            script.grantTenure(key, lease, token);
+            script.seeLeader(key, token, "", 0);
+            script.leaseFact(lease, Kind.RELEASED, 0);
+            script.apply(delete(KeySpan.of(KeyLayout.bytes(key))));
+            script.pass(Duration.ofNanos(1));
+            script.sendToStore(key);
+            script.callOverRest(put("impatient/a", key, 0));
+        }
+        script.callOverRest(range(KeySpan.ALL.range()));
         assertCorrect();
 
         var random = new SplittableRandom(1);

@@ -19,6 +19,7 @@ import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -85,6 +86,43 @@ final class HistoryScript {
                         ++now,
                         request,
                         new CallOutcome.Failed<>(Code.UNKNOWN, error)));
+    }
+
+    void callOverRest(TxnRequest request) {
+        long invoked = ++now;
+        var answer = new CallOutcome.Answered<>(RestMessages.reported(request, apply(request)));
+        observations.add(new KvCall("g1", invoked, ++now, request, answer, true));
+    }
+
+    void failOverRest(TxnRequest request, Code code) {
+        observations.add(
+                new KvCall("g1", ++now, ++now, request, new CallOutcome.Failed<>(code, ""), true));
+    }
+
+    /// A gateway learns that the put of a value was given up.
+    void abandon(String key, String value) {
+        fail(put(key, value, 0), "given up");
+        observations.add(new AbandonedWriteCheck.Abandonment(value, ++now));
+    }
+
+    void sendToStore(String value) {
+        observations.add(new AbandonedWriteCheck.Departure(value, ++now));
+    }
+
+    void pass(Duration time) {
+        now += time.toNanos();
+    }
+
+    /// The client of a lease is told that it holds a lock, with a fencing token.
+    void grantTenure(String key, long lease, long token) {
+        pass(Duration.ofNanos(5));
+        observations.add(new TenureCheck.Tenure(KeyLayout.bytes(key), lease, token, true, ++now));
+    }
+
+    void seeLeader(String key, long token, String value, long earlierToken) {
+        observations.add(
+                new TenureCheck.Sighting(
+                        KeyLayout.bytes(key), token, KeyLayout.bytes(value), ++now, earlierToken));
     }
 
     void compact(long revision) {
