@@ -33,6 +33,10 @@
     <allow pkg="io.leme.store.base"/>
   </subpackage>
 
+  <subpackage name="fairness">
+    <allow class="io.leme.store.command.LimitedSpace"/>
+  </subpackage>
+
   <subpackage name="net">
     <allow pkg="io.netty"/>
     <allow pkg="io.leme.store.net"/>

@@ -49,6 +49,23 @@ class ScanFloodTest {
         }
     }
 
+    @Test
+    void aKeySpaceThatFloodsAConnectionIsOvertakenByItsOtherCalls(@TempDir Path directory)
+            throws Exception {
+        try (var store = RunningStore.start(directory, "http", "--unsafe-no-fsync")) {
+            ManagedChannel gateway = store.inProcessChannel("gateway");
+            fill(gateway);
+            var heavy = KVGrpc.newFutureStub(StoreCalls.inSpace(gateway, "heavy/", 0, 0));
+
+            var flood = Stream.generate(() -> heavy.range(SCAN)).limit(3000).toList();
+
+            for (Channel quiet : List.of(gateway, StoreCalls.inSpace(gateway, "quiet/", 0, 0))) {
+                assertThat(KVGrpc.newBlockingStub(quiet).range(SCAN).getCount()).isEqualTo(40_000);
+            }
+            assertThat(flood.get(2900)).isNotDone();
+        }
+    }
+
     private static void fill(Channel channel) {
         for (int first = 0; first < 40_000; first += 125) {
             var txn = TxnRequest.newBuilder();

@@ -5,12 +5,15 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;
+import io.leme.store.rpc.call.SpaceHeader;
 import io.leme.wire.rpc.AuthEnableRequest;
 import io.leme.wire.rpc.AuthGrpc;
 import io.leme.wire.rpc.AuthUserAddRequest;
 import io.leme.wire.rpc.AuthUserGrantRoleRequest;
 import io.leme.wire.rpc.AuthenticateRequest;
 import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.space.Amounts;
+import io.leme.wire.space.Space;
 
 /// Requests and calls with which tests prepare a store. The users that they add have the password
 /// `p`.
@@ -41,6 +44,13 @@ public final class StoreCalls {
         headers.put(key, value);
         return ClientInterceptors.intercept(
                 channel, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /// A channel whose calls are made for a key space.
+    public static Channel inSpace(Channel channel, String prefix, long keys, long leases) {
+        var limits = Amounts.newBuilder().setKeys(keys).setBytes(1 << 30).setLeases(leases);
+        var space = Space.newBuilder().setPrefix(ByteString.copyFromUtf8(prefix)).setLimits(limits);
+        return withHeader(channel, SpaceHeader.KEY, space.build().toByteArray());
     }
 
     static void addUser(Channel channel, String name) {

@@ -6,7 +6,8 @@ package io.leme.store.command;
 /// @param user empty for a caller without a user name
 /// @param authRevision the auth revision at which the user was authenticated; 0 for a caller
 ///   without a user name
-public record CallerCommand(String user, long authRevision, Command command) implements Command {
+public record CallerCommand(String user, long authRevision, Command command)
+        implements WrappedCommand {
     public CallerCommand {
         if (command instanceof CallerCommand) {
             throw new IllegalArgumentException("nested caller commands");

@@ -11,7 +11,7 @@ public sealed interface Command
                 ExpireLease,
                 PublishMember,
                 SwitchAlarm,
-                CallerCommand,
+                WrappedCommand,
                 AuthChange,
                 Login,
                 MemberChange,

@@ -59,5 +59,11 @@ public sealed interface Result {
     record Done(long revision) implements Result {}
 
     /// The command was refused and had no effect.
-    record Rejected(StoreError error) implements Result {}
+    ///
+    /// @param facts as in [io.leme.store.error.StoreErrorException]
+    record Rejected(StoreError error, String facts) implements Result {
+        public Rejected(StoreError error) {
+            this(error, "");
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package io.leme.store.command;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /// An operation in a branch of a transaction.
@@ -18,6 +19,17 @@ public sealed interface TxnOperation permits Range, Put, DeleteRange, Transactio
                             && haveFewKeys(txn.success())
                             && haveFewKeys(txn.failure());
         };
+    }
+
+    /// Its puts, in all branches.
+    default List<Put> puts() {
+        if (this instanceof Transaction txn) {
+            List<Put> puts = new ArrayList<>(1);
+            txn.success().forEach(each -> puts.addAll(each.puts()));
+            txn.failure().forEach(each -> puts.addAll(each.puts()));
+            return puts;
+        }
+        return this instanceof Put put ? List.of(put) : List.of();
     }
 
     private static boolean comparesFewKeys(List<TxnCompare> compares) {

@@ -53,6 +53,12 @@ public enum StoreError {
             NOT_NOW,
             "not enough memory for the response, read fewer keys at once with a limit"
                     + " (--limit) and continue after the last one"),
+    /// This and the next three are errors of key spaces, which etcd lacks.
+    INVALID_SPACE(INVALID_ARGUMENT, BAD_REQUEST, "invalid key space"),
+    SPACE_EXCEEDED(RESOURCE_EXHAUSTED, BAD_REQUEST, "key space exceeded"),
+    TOO_MANY_REWRITES(RESOURCE_EXHAUSTED, NOT_NOW, "too many bytes written in the last minutes"),
+    NO_ROOM_FOR_SPACES(
+            RESOURCE_EXHAUSTED, NOT_NOW, "too many bytes written while the store is nearly full"),
     LEASE_NOT_FOUND(NOT_FOUND, BAD_REQUEST, "requested lease not found"),
     LEASE_EXISTS(FAILED_PRECONDITION, BAD_REQUEST, "lease already exists"),
     MEMBER_NOT_FOUND(NOT_FOUND, BAD_REQUEST, "member not found"),

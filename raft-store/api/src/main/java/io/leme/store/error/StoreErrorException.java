@@ -9,10 +9,21 @@ public final class StoreErrorException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final StoreError error;
+    private final String facts;
 
     public StoreErrorException(StoreError error) {
-        super(error.text(), null, false, false);
+        this(error, "");
+    }
+
+    /// @param facts follow the error's text in the message
+    public StoreErrorException(StoreError error, String facts) {
+        super(error.text() + facts, null, false, false);
         this.error = error;
+        this.facts = facts;
+    }
+
+    public String facts() {
+        return facts;
     }
 
     public static void throwIfPresent(Optional<StoreError> refusal) {

@@ -1,5 +1,8 @@
 package io.leme.store.fairness;
 
+import io.leme.store.command.LimitedSpace;
+import org.jspecify.annotations.Nullable;
+
 /// The call for which a request is queued. Threads: any.
 public interface Requester {
     /// Stands for the member itself.
@@ -12,6 +15,11 @@ public interface Requester {
 
     default boolean isCancelled() {
         return false;
+    }
+
+    /// The key space for which the call is made, if it names one.
+    default @Nullable LimitedSpace space() {
+        return null;
     }
 
     /// Called when the request has waited for longer than [#HELD_BACK_NANOS].

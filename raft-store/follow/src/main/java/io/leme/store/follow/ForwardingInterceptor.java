@@ -33,6 +33,7 @@ import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
+import io.leme.store.rpc.kv.SpaceService;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.rpc.AlarmRequest;
@@ -50,6 +51,7 @@ import io.leme.wire.rpc.PutResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.space.RecordedGrant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
@@ -70,7 +72,8 @@ final class ForwardingInterceptor implements ServerInterceptor {
                     "etcdserverpb.Lease/LeaseGrant",
                     "etcdserverpb.Lease/LeaseRevoke",
                     "etcdserverpb.Lease/LeaseTimeToLive",
-                    "etcdserverpb.Lease/LeaseLeases");
+                    "etcdserverpb.Lease/LeaseLeases",
+                    "lemepb.Spaces/Grant");
 
     /// Their requests may need a certificate, also on a stream from before the member followed.
     private static final Set<String> GUARDED =
@@ -302,6 +305,7 @@ final class ForwardingInterceptor implements ServerInterceptor {
             }
             case CompactionRequest compact -> new Compact(compact.getRevision());
             case LeaseGrantRequest grant -> new GrantLease(grant.getID(), grant.getTTL());
+            case RecordedGrant grant -> commandOf(SpaceService.txnOf(grant));
             case LeaseRevokeRequest revoke -> new RevokeLease(revoke.getID());
             default -> throw new IllegalArgumentException("not a write: " + request.getClass());
         };

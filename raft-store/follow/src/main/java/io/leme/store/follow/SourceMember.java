@@ -10,6 +10,7 @@ import io.grpc.stub.ClientCalls;
 import io.leme.store.command.Fence;
 import io.leme.store.command.MemberAlarm;
 import io.leme.store.error.StoreError;
+import io.leme.store.rpc.top.CallOrigin;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus;
 import io.leme.wire.follow.FollowStatusRequest;
@@ -101,7 +102,8 @@ final class SourceMember implements AutoCloseable {
                 CallOptions.DEFAULT
                         .withDeadline(network.deadlineAfter(timeout))
                         .withMaxInboundMessageSize(MAX_RESPONSE_BYTES);
-        return ClientCalls.blockingUnaryCall(channel(), method, options, request);
+        return ClientCalls.blockingUnaryCall(
+                CallOrigin.inCurrentSpace(channel()), method, options, request);
     }
 
     private void logIn(long outdated) {

@@ -128,7 +128,7 @@ final class SimulatedStandby implements AutoCloseable {
         @Override
         public void applied(Envelope envelope, List<Result> results) {
             CompletableFuture<Result> proposal = proposals.remove(envelope.sequence());
-            if (proposal != null && results.getFirst() instanceof Result.Rejected(var error)) {
+            if (proposal != null && results.getFirst() instanceof Result.Rejected(var error, _)) {
                 proposal.completeExceptionally(new StoreErrorException(error));
             } else if (proposal != null) {
                 proposal.complete(results.getFirst());

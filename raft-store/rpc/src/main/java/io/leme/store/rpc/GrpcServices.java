@@ -35,6 +35,7 @@ import io.leme.store.rpc.kv.BatchService;
 import io.leme.store.rpc.kv.EventLoopReads;
 import io.leme.store.rpc.kv.KvService;
 import io.leme.store.rpc.kv.RangeHandler;
+import io.leme.store.rpc.kv.SpaceService;
 import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.limit.SharedMethods;
 import io.leme.store.rpc.recipe.ElectionService;
@@ -48,6 +49,7 @@ import io.leme.store.rpc.telemetry.CallMetrics;
 import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.rpc.telemetry.SlowCallLog;
 import io.leme.store.rpc.telemetry.TracingInterceptor;
+import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.rpc.top.ClusterTraffic;
 import io.leme.store.rpc.top.OriginForwarder;
 import io.leme.store.rpc.top.TopService;
@@ -178,7 +180,8 @@ final class GrpcServices {
                         headers,
                         eventLoopReads,
                         current,
-                        responseMemoryFull);
+                        responseMemoryFull,
+                        CallOrigin::currentRequester);
         HistoryService history =
                 new HistoryService(
                         services.history(),
@@ -187,7 +190,15 @@ final class GrpcServices {
                         current,
                         ranges.heapRanges(),
                         responseMemoryFull);
-        return List.of(keyValues.bind(ranges), history.bindService());
+        SpaceService spaces =
+                new SpaceService(
+                        checks,
+                        services.keyValues(),
+                        services.leases(),
+                        services.maintenanceServices().quota(),
+                        services.callers(),
+                        headers);
+        return List.of(keyValues.bind(ranges), history.bindService(), spaces.bindService());
     }
 
     private List<BindableService> otherServices(

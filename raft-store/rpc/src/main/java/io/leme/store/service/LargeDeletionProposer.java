@@ -1,6 +1,5 @@
 package io.leme.store.service;
 
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.DeleteRange;
@@ -8,6 +7,7 @@ import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.consensus.AuthoredProposer;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
@@ -59,7 +59,7 @@ public record LargeDeletionProposer(
 
     private static boolean mayBeLarge(Command command) {
         return switch (command) {
-            case CallerCommand caller -> mayBeLarge(caller.command());
+            case WrappedCommand wrapped -> mayBeLarge(wrapped.command());
             case DeleteRange delete -> delete.mayBeLarge();
             case Transaction txn -> mayBeLarge(txn.success()) || mayBeLarge(txn.failure());
             default -> command instanceof RevokeLease;
@@ -70,7 +70,7 @@ public record LargeDeletionProposer(
     /// the format does not help.
     private static boolean mayReturnMuch(Command command) {
         return switch (command) {
-            case CallerCommand caller -> mayReturnMuch(caller.command());
+            case WrappedCommand wrapped -> mayReturnMuch(wrapped.command());
             case DeleteRange delete -> delete.prevKv() && !delete.hasFewKeys();
             case Transaction txn ->
                     Stream.concat(txn.success().stream(), txn.failure().stream())

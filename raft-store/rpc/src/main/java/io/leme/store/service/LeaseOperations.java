@@ -3,9 +3,12 @@ package io.leme.store.service;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.Ticker;
 import io.leme.store.base.Usage;
+import io.leme.store.command.Command;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
+import io.leme.store.command.Transaction;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.consensus.LeaderView;
 import io.leme.store.consensus.PeerCalls;
 import io.leme.store.consensus.Proposer;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -42,6 +46,10 @@ public final class LeaseOperations {
     private final ReadViewSource views;
     private final Settings settings;
     private final LeaseLimit limit;
+
+    /// Key spaces together leave a fifth of the leases to other clients.
+    private final LeaseLimit spaceLimit;
+
     private final AtomicInteger pendingGrants = new AtomicInteger();
     private final LongAdder refusedGrants = new LongAdder();
 
@@ -94,6 +102,7 @@ public final class LeaseOperations {
         this.views = views;
         this.settings = settings;
         limit = new LeaseLimit(settings.maxLeases, settings.requesters);
+        spaceLimit = new LeaseLimit(settings.maxLeases * 3 / 4, settings.requesters);
         leader = new LeaderClient(leadership, peers, settings.deadline);
         renewals = new LeaseRenewalBatcher(leader, readIndex, clock, ticker);
         renewer = renewals::renew;
@@ -120,11 +129,30 @@ public final class LeaseOperations {
     /// Grants a lease. With an `id` of 0 the server chooses one. The limit is checked here and not
     /// when the grant is applied, because members may have different limits.
     public CompletableFuture<Result> grant(long id, long ttlSeconds) {
+        return grant(id, ttlSeconds, grant -> grant);
+    }
+
+    /// Grants a lease together with the key that records it in the space of the current call.
+    ///
+    /// @param txn as in [WrappedCommand.WithLease]
+    public CompletableFuture<Result> grant(long id, long ttlSeconds, Transaction txn) {
+        return id == 0 || !isForSpace()
+                ? StoreError.INVALID_SPACE.failedFuture()
+                : grant(id, ttlSeconds, grant -> new WrappedCommand.WithLease(grant, txn));
+    }
+
+    private boolean isForSpace() {
+        return settings.requesters.current("").space() != null;
+    }
+
+    private CompletableFuture<Result> grant(
+            long id, long ttlSeconds, Function<GrantLease, Command> command) {
         if (ttlSeconds > LONGEST_TTL_SECONDS) {
             return StoreError.LEASE_TTL_TOO_LARGE.failedFuture();
         }
 
-        if (!limit.tryAdmit((long) pendingGrants.getAndIncrement() + clock.size())) {
+        LeaseLimit own = isForSpace() ? spaceLimit : limit;
+        if (!own.tryAdmit((long) pendingGrants.getAndIncrement() + clock.size())) {
             pendingGrants.decrementAndGet();
             refusedGrants.increment();
             return StoreError.TOO_MANY_LEASES.failedFuture();
@@ -135,7 +163,7 @@ public final class LeaseOperations {
             chosen = settings.random.nextLong() & Long.MAX_VALUE;
         }
         long ttl = Math.max(ttlSeconds, settings.shortestTtlSeconds);
-        return proposer.propose(new GrantLease(chosen, ttl))
+        return proposer.propose(command.apply(new GrantLease(chosen, ttl)))
                 .whenComplete((_, _) -> pendingGrants.decrementAndGet());
     }
 

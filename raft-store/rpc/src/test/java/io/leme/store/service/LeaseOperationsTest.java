@@ -7,12 +7,16 @@ import io.leme.store.apply.StateUnderTest;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthUser;
 import io.leme.store.auth.CallerIdentity;
+import io.leme.store.base.Bytes;
 import io.leme.store.base.ManualTicker;
 import io.leme.store.base.Ticker;
 import io.leme.store.base.Usage;
 import io.leme.store.command.Command;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Result;
+import io.leme.store.command.SpaceAmounts;
 import io.leme.store.error.StoreError;
+import io.leme.store.fairness.Flow;
 import io.leme.store.fairness.Requester;
 import io.leme.store.lease.LeaseClock;
 import java.nio.file.Path;
@@ -41,6 +45,7 @@ class LeaseOperationsTest {
     private final List<CompletableFuture<Result>> proposals = new ArrayList<>();
     @AutoClose private StateUnderTest state;
     private LeaseOperations leases;
+    private Requester requester = Requester.MEMBER;
 
     @BeforeEach
     void open(@TempDir Path directory) {
@@ -56,7 +61,7 @@ class LeaseOperationsTest {
                         new LeaseOperations.Settings(
                                 2,
                                 3,
-                                _ -> Requester.MEMBER,
+                                _ -> requester,
                                 Duration.ofSeconds(7),
                                 new Random(1),
                                 new BoundedExecutor(_ -> {}),
@@ -73,6 +78,31 @@ class LeaseOperationsTest {
         assertThat(leases.usage()).isEqualTo(new Usage(3, 3, 1));
 
         clock.revoked(1);
+        assertThat(leases.grant(0, 60)).isNotDone();
+    }
+
+    @Test
+    void keySpacesLeaveLeasesToOtherClients() {
+        LongStream.rangeClosed(1, 2).forEach(id -> clock.granted(id, 60));
+        requester =
+                new Requester() {
+                    @Override
+                    public Flow flow() {
+                        return new Flow("spaces", 1);
+                    }
+
+                    @Override
+                    public LimitedSpace space() {
+                        return new LimitedSpace(Bytes.utf8("a/"), SpaceAmounts.NONE);
+                    }
+                };
+
+        assertRefused(leases.grant(0, 60));
+        clock.revoked(2);
+        assertThat(leases.grant(0, 60)).isNotDone();
+        assertRefused(leases.grant(0, 60));
+
+        requester = Requester.MEMBER;
         assertThat(leases.grant(0, 60)).isNotDone();
     }
 

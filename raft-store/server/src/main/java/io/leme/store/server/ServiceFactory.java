@@ -32,6 +32,8 @@ import io.leme.store.service.KeyValueOperations;
 import io.leme.store.service.LargeDeletionProposer;
 import io.leme.store.service.LeaseOperations;
 import io.leme.store.service.ReadLane;
+import io.leme.store.service.RewriteLimit;
+import io.leme.store.service.SpaceProposer;
 import io.leme.store.service.UsersAndRoles;
 import io.leme.store.service.cluster.FormatUpgrade;
 import io.leme.store.service.cluster.Members;
@@ -108,9 +110,11 @@ public final class ServiceFactory {
                         new CallerAuthenticator.Lag(
                                 () -> state.applied().index(), timeout, threads.answers));
         var deleting =
-                new LargeDeletionProposer(proposer, state::format, this::allowLargeDeletions);
+                new LargeDeletionProposer(
+                        proposer, state::format, () -> raiseTo(StateFormat.LARGE_DELETIONS));
         CallerProposer asCaller =
-                new CallerProposer(deleting, callers, CallOrigin::currentRequester);
+                new CallerProposer(
+                        inSpaces(deleting, tasks), callers, CallOrigin::currentRequester);
         LeaseOperations leases = leases(asCaller, clock);
         Members members = members(asCaller);
         follower.ifPresent(it -> leases.wrapRenewals(it::renewer));
@@ -155,8 +159,26 @@ public final class ServiceFactory {
         upgrade.complete(created);
     }
 
-    private CompletableFuture<?> allowLargeDeletions() {
-        return upgrade.thenCompose(it -> it.raiseTo(StateFormat.LARGE_DELETIONS));
+    private CompletableFuture<?> raiseTo(int format) {
+        return upgrade.thenCompose(it -> it.raiseTo(format));
+    }
+
+    private SpaceProposer inSpaces(AuthoredProposer next, PeriodicTasks tasks) {
+        var rewrites =
+                new RewriteLimit(
+                        settings.member().maintenance().quotaBytes(),
+                        state::liveBytes,
+                        Ticker.SYSTEM);
+        var spaces =
+                new SpaceProposer(
+                        next,
+                        state,
+                        rewrites,
+                        requester -> threads.reader(ReadLane.RANGES, requester),
+                        () -> raiseTo(StateFormat.SPACES));
+        tasks.schedule(SIZE_CHECK, rewrites::measure);
+        tasks.schedule(Duration.ofSeconds(1), spaces::tick);
+        return spaces;
     }
 
     private KeyValueOperations keyValues(Proposer asCaller, ReadIndex readIndex) {

@@ -1,7 +1,6 @@
 package io.leme.store.apply;
 
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -14,11 +13,10 @@ import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
-import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
-import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.error.StoreError;
 import java.util.List;
 import java.util.Optional;
@@ -46,7 +44,7 @@ final class AlarmCheck {
         return switch (command) {
             case Put _, DeleteRange _, Transaction _, Compact _ -> true;
             case GrantLease _, RevokeLease _, ExpireLease _ -> true;
-            case CallerCommand callerCommand -> changesKeys(callerCommand.command());
+            case WrappedCommand wrapped -> changesKeys(wrapped.command());
             case FollowChange _ -> false;
             case PublishMember _, MemberChange _, MetaChange _ -> false;
             case SwitchAlarm _, AuthChange _, Login _ -> false;
@@ -56,26 +54,13 @@ final class AlarmCheck {
     private static boolean needsSpace(Command command) {
         return switch (command) {
             case Put _, GrantLease _ -> true;
-            case Transaction txn -> puts(txn);
-            case CallerCommand callerCommand -> needsSpace(callerCommand.command());
+            case Transaction txn -> !txn.puts().isEmpty();
+            case WrappedCommand wrapped -> needsSpace(wrapped.command());
             case FollowChange change ->
                     change instanceof FollowChange.Copy copy && copy.needsSpace();
             case DeleteRange _, Compact _, RevokeLease _, ExpireLease _ -> false;
             case PublishMember _, MemberChange _, MetaChange _ -> false;
             case SwitchAlarm _, AuthChange _, Login _ -> false;
-        };
-    }
-
-    private static boolean puts(Transaction txn) {
-        return txn.success().stream().anyMatch(AlarmCheck::puts)
-                || txn.failure().stream().anyMatch(AlarmCheck::puts);
-    }
-
-    private static boolean puts(TxnOperation operation) {
-        return switch (operation) {
-            case Put put -> true;
-            case Transaction inner -> puts(inner);
-            case Range _, DeleteRange _ -> false;
         };
     }
 }

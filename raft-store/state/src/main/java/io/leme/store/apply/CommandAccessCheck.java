@@ -3,6 +3,7 @@ package io.leme.store.apply;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.CallerIdentity;
 import io.leme.store.auth.KeyAccessCheck;
+import io.leme.store.base.KeyInterval;
 import io.leme.store.command.AuthChange;
 import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
@@ -11,14 +12,17 @@ import io.leme.store.command.DeleteRange;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange;
 import io.leme.store.command.PublishMember;
 import io.leme.store.command.Put;
+import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.error.StoreError;
 import io.leme.store.lease.LeaseReader;
 import io.leme.store.storage.Reader;
@@ -48,6 +52,11 @@ public record CommandAccessCheck(AuthState auth, Reader rows) {
                     auth.refusalOfAnonymous(caller).or(() -> access.refusalOfLease(revoke.id()));
             case AuthChange _, MemberChange _ -> auth.refusalToAdminister(caller);
             case CallerCommand nested -> throw new IllegalStateException("nested caller commands");
+            // A refusal tells how much the space holds.
+            case WrappedCommand.InSpace(LimitedSpace space, Command write) ->
+                    access.refusal(Range.of(KeyInterval.ofPrefix(space.prefix())))
+                            .or(() -> refusal(write, caller));
+            case WrappedCommand.WithLease leased -> refusal(leased.command(), caller);
             case Compact compact -> Optional.empty();
             // Members raise alarms themselves, without a caller.
             case SwitchAlarm alarm ->

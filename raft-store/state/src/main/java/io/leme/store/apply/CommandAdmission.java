@@ -3,11 +3,11 @@ package io.leme.store.apply;
 import io.leme.store.auth.AuthState;
 import io.leme.store.auth.AuthTable;
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Fence;
 import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.SwitchAlarm;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.error.StoreError;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
@@ -78,7 +78,7 @@ final class CommandAdmission {
     /// A fence belongs there too, because it would not stop the writes that a standby copies.
     private static boolean belongsToSource(Command command) {
         return switch (command) {
-            case CallerCommand caller -> belongsToSource(caller.command());
+            case WrappedCommand wrapped -> belongsToSource(wrapped.command());
             case AuthChange _ -> true;
             case SwitchAlarm change -> change.raised() && Fence.isFence(change.alarm());
             default -> AlarmCheck.changesKeys(command);

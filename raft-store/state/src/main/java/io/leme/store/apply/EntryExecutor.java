@@ -25,6 +25,7 @@ import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.command.codec.EnvelopeCodec;
 import io.leme.store.consensus.LogPosition;
 import io.leme.store.error.StoreError;
@@ -149,7 +150,7 @@ final class EntryExecutor {
         try {
             return execute(command);
         } catch (StoreErrorException refused) {
-            return new Result.Rejected(refused.error());
+            return new Result.Rejected(refused.error(), refused.facts());
         }
     }
 
@@ -165,6 +166,11 @@ final class EntryExecutor {
             case PublishMember member -> publish(member);
             case SwitchAlarm change -> new Result.AlarmSwitched(admission.run(change, rows));
             case CallerCommand callerCommand -> execute(callerCommand.command());
+            case WrappedCommand.InSpace limited -> {
+                keys.requireRoom(limited.space(), limited.write());
+                yield execute(limited.command());
+            }
+            case WrappedCommand.WithLease(GrantLease grant, Transaction txn) -> grant(grant, txn);
             case AuthChange change -> change(change);
             case Login login -> login(login);
             case MemberChange change -> change(change);
@@ -223,6 +229,15 @@ final class EntryExecutor {
         }
         leases.grant(new Lease(grant.id(), grant.ttlSeconds()));
         notifications.add(observer -> observer.leaseGranted(grant.id(), grant.ttlSeconds()));
+        return new Result.LeaseGranted(keys.revision(), grant.id(), grant.ttlSeconds());
+    }
+
+    private Result grant(GrantLease grant, Transaction txn) {
+        if (!keys.succeeds(txn)) {
+            return keys.txn(txn);
+        }
+        var _ = grant(grant);
+        var _ = keys.txn(txn);
         return new Result.LeaseGranted(keys.revision(), grant.id(), grant.ttlSeconds());
     }
 

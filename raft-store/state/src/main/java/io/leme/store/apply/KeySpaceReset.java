@@ -18,7 +18,7 @@ import java.util.List;
 final class KeySpaceReset {
     /// The prefixes of the rows in [Table#META] that describe keys or their history.
     private static final List<String> META_PREFIXES =
-            List.of("keys/", "ended/", "release/", "sweep", "time-limits");
+            List.of("keys/", "spaces/", "ended/", "release/", "sweep", "time-limits");
 
     /// A range needs an end. The few keys above this one are deleted one by one.
     private static final Bytes HIGH_KEY = Bytes.fixed64(-1);

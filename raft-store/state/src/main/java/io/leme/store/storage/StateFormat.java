@@ -32,8 +32,12 @@ public final class StateFormat {
     /// client asks for that.
     public static final int LARGE_DELETIONS = 7;
 
+    /// Key spaces are counted, and commands carry their limits. A state gets this format with the
+    /// first put for a space.
+    public static final int SPACES = 8;
+
     /// The highest format that this release knows.
-    public static final int LATEST = LARGE_DELETIONS;
+    public static final int LATEST = SPACES;
 
     /// Stands in for the format while a [SplitBatch] is written. No release may use this number.
     public static final int UNFINISHED = 127;

@@ -1,6 +1,7 @@
 package io.leme.store.command.codec;
 
 import io.leme.store.base.ByteInput;
+import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.MalformedBytesException;
 import io.leme.store.command.AuthChange;
@@ -11,6 +12,7 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MemberChange;
@@ -23,10 +25,12 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.RolePermission;
+import io.leme.store.command.SpaceAmounts;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 
 /// Decodes commands that [CommandWriter] has encoded.
 final class CommandReader {
@@ -68,6 +72,8 @@ final class CommandReader {
             case Tags.PUBLISH_MEMBER -> member();
             case Tags.SWITCH_ALARM -> alarm();
             case Tags.ON_BEHALF -> onBehalf();
+            case Tags.IN_SPACE -> inSpace();
+            case Tags.WITH_LEASE -> withLease();
             case Tags.LOGIN -> new Login(input.text(), input.varint(), input.text());
             case Tags.ADD_MEMBER ->
                     new MemberChange.Add(input.fixed64(), input.texts(), input.flag());
@@ -98,6 +104,24 @@ final class CommandReader {
             throw new MalformedBytesException("a command with two callers");
         }
         return new CallerCommand(user, authRevision, command(tag));
+    }
+
+    private Command inSpace() {
+        Bytes prefix = input.sized();
+        var limits = new SpaceAmounts(input.varint(), input.varint(), input.varint());
+        int tag = input.octet();
+        if (tag != Tags.PUT && tag != Tags.TXN && tag != Tags.WITH_LEASE) {
+            throw Tags.unknown("write in a space", tag);
+        }
+        return new WrappedCommand.InSpace(new LimitedSpace(prefix, limits), command(tag));
+    }
+
+    private Command withLease() {
+        var grant = new GrantLease(input.fixed64(), input.varint());
+        if (operation() instanceof Transaction txn) {
+            return new WrappedCommand.WithLease(grant, txn);
+        }
+        throw new MalformedBytesException("a lease without its transaction");
     }
 
     private AuthChange auth(int tag) {

@@ -13,6 +13,7 @@ import io.leme.store.command.Envelope;
 import io.leme.store.command.ExpireLease;
 import io.leme.store.command.FollowChange;
 import io.leme.store.command.GrantLease;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberChange;
 import io.leme.store.command.MetaChange.BeginTimeline;
@@ -28,6 +29,7 @@ import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 import java.util.List;
 
 /// Encodes commands in the layouts of [EnvelopeCodec].
@@ -96,6 +98,13 @@ record CommandWriter(ByteOutput output) {
                 output.varint(callerCommand.authRevision());
                 command(callerCommand.command());
             }
+            case WrappedCommand.InSpace(LimitedSpace space, Command write) -> inSpace(space, write);
+            case WrappedCommand.WithLease(GrantLease grant, Transaction txn) -> {
+                output.octet(Tags.WITH_LEASE);
+                output.fixed64(grant.id());
+                output.varint(grant.ttlSeconds());
+                txn(txn);
+            }
             case Login login -> {
                 output.octet(Tags.LOGIN);
                 output.text(login.user());
@@ -110,6 +119,15 @@ record CommandWriter(ByteOutput output) {
             case BumpRevision bump -> bump(bump);
             case FollowChange change -> FollowCodec.writeChange(change, output);
         }
+    }
+
+    private void inSpace(LimitedSpace space, Command write) {
+        output.octet(Tags.IN_SPACE);
+        output.sized(space.prefix());
+        output.varint(space.limits().keys());
+        output.varint(space.limits().bytes());
+        output.varint(space.limits().leases());
+        command(write);
     }
 
     private void bump(BumpRevision bump) {

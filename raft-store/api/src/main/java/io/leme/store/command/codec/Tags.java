@@ -44,6 +44,8 @@ final class Tags {
     static final int FOLLOW_COPY = 32;
     static final int FOLLOW_NOTE = 33;
     static final int BUMP_REVISION = 34;
+    static final int IN_SPACE = 35;
+    static final int WITH_LEASE = 36;
 
     static final int PREV_KV = 1;
     static final int IGNORE_VALUE = 2;

@@ -1,8 +1,8 @@
 package io.leme.store.consensus.groupcommit;
 
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class CompletionExecutors implements Executor {
 
     private static boolean hasSmallResult(Command command) {
         return switch (command) {
-            case CallerCommand request -> hasSmallResult(request.command());
+            case WrappedCommand wrapped -> hasSmallResult(wrapped.command());
             case TxnOperation operation -> operation.hasFewKeys();
             default -> true;
         };

@@ -1,10 +1,10 @@
 package io.leme.store.consensus.groupcommit;
 
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.CommandAuthor;
 import io.leme.store.command.Result;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.fairness.Requester;
 import io.leme.store.telemetry.CallStages;
@@ -56,8 +56,7 @@ final class Proposal extends Write<Result> implements StageRecorder {
     /// Whether this is a change of keys whose call has ended. Other commands may outlive their
     /// call, as the alarm does that a refused write raises.
     boolean isAbandoned() {
-        Command own = command instanceof CallerCommand caller ? caller.command() : command;
-        return own instanceof TxnOperation && requester.isCancelled();
+        return WrappedCommand.unwrap(command) instanceof TxnOperation && requester.isCancelled();
     }
 
     Executor executor() {
@@ -67,7 +66,7 @@ final class Proposal extends Write<Result> implements StageRecorder {
     /// Completes with the result, or fails with the error of a rejected command.
     void answer(Result result) {
         if (result instanceof Result.Rejected rejected) {
-            completeExceptionally(new StoreErrorException(rejected.error()));
+            completeExceptionally(new StoreErrorException(rejected.error(), rejected.facts()));
         } else {
             complete(result);
         }

@@ -1,8 +1,8 @@
 package io.leme.store.consensus.groupcommit;
 
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 
 /// The kinds of commands that are admitted separately, so that a client's cheap commands do not
 /// wait for its expensive ones.
@@ -17,7 +17,7 @@ enum WriteLane {
 
     static WriteLane of(Command command, int bytes) {
         return switch (command) {
-            case CallerCommand caller -> of(caller.command(), bytes);
+            case WrappedCommand wrapped -> of(wrapped.command(), bytes);
             case TxnOperation operation when !operation.hasFewKeys() -> MANY_KEYS;
             case TxnOperation _ when bytes <= WriteScheduler.SMALL_BYTES -> SMALL;
             case TxnOperation _ -> bytes < WriteScheduler.LARGE_BYTES ? MEDIUM : LARGE;

@@ -15,6 +15,7 @@ import io.leme.store.command.FollowChange;
 import io.leme.store.command.FollowState;
 import io.leme.store.command.GrantLease;
 import io.leme.store.command.KeyVersion;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Login;
 import io.leme.store.command.MemberAlarm;
 import io.leme.store.command.MemberChange;
@@ -28,10 +29,12 @@ import io.leme.store.command.Range;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.RolePermission;
 import io.leme.store.command.SourceNotes;
+import io.leme.store.command.SpaceAmounts;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnCompare;
 import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.command.WrappedCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,6 +86,14 @@ public final class Samples {
                         "r", new RolePermission(RolePermission.Kind.READ_WRITE, range("a", "b"))));
         samples.put(
                 "revoke-permission", new AuthChange.RevokePermission("r", KeyInterval.EVERYTHING));
+        var space = new LimitedSpace(text("/s/"), new SpaceAmounts(1, 300, Long.MAX_VALUE));
+        var record = new Put(text("l"), text("5"), 7, false, false, false);
+        samples.put("in-space", new WrappedCommand.InSpace(space, record));
+        samples.put(
+                "with-lease",
+                new WrappedCommand.WithLease(
+                        new GrantLease(7, 300),
+                        new Transaction(List.of(), List.of(record), List.of())));
         addFollowChanges(samples);
         return samples;
     }

@@ -36,6 +36,7 @@ public final class AuthorInterceptor implements ServerInterceptor {
                     "etcdserverpb.KV/DeleteRange",
                     "etcdserverpb.KV/Txn",
                     "lemepb.Batch/Txns",
+                    "lemepb.Spaces/Grant",
                     "etcdserverpb.Lease/LeaseRevoke",
                     "v3lockpb.Lock/Lock",
                     "v3lockpb.Lock/Unlock",

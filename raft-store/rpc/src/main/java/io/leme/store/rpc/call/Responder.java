@@ -87,7 +87,7 @@ public final class Responder {
     public static Status status(Throwable failure) {
         Throwable cause = StoreErrorException.causeOf(failure);
         if (cause instanceof StoreErrorException known) {
-            return Statuses.of(known.error());
+            return Statuses.of(known.error()).withDescription(known.getMessage());
         }
         LOG.error("a request failed with an unexpected exception", cause);
         return Status.INTERNAL.withDescription(INTERNAL_ERROR);

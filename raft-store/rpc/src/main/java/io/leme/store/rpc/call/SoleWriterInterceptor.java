@@ -36,6 +36,7 @@ public final class SoleWriterInterceptor implements ServerInterceptor {
                     "v3electionpb.Election/Observe",
                     "lemepb.History/Locate",
                     "lemepb.History/Changes",
+                    "lemepb.Spaces/Usage",
                     "lemepb.Top/Top",
                     "lemepb.Follow/Status",
                     "grpc.reflection.v1.ServerReflection/ServerReflectionInfo",

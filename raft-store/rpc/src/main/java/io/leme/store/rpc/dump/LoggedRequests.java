@@ -4,7 +4,6 @@ import static io.leme.store.rpc.convert.ResponseConverter.byteString;
 import static java.util.stream.Collectors.joining;
 
 import io.leme.store.command.AuthChange;
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
@@ -22,6 +21,7 @@ import io.leme.store.command.Put;
 import io.leme.store.command.RevokeLease;
 import io.leme.store.command.SwitchAlarm;
 import io.leme.store.command.Transaction;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.rpc.convert.ResponseConverter;
 import io.leme.store.rpc.dump.LoggedRequest.Etcd;
 import io.leme.store.rpc.dump.LoggedRequest.Own;
@@ -53,7 +53,7 @@ final class LoggedRequests {
     /// Converts a command to the request that is printed. The calling user is left out.
     static LoggedRequest of(Command command) {
         return switch (command) {
-            case CallerCommand caller -> of(caller.command());
+            case WrappedCommand wrapped -> of(wrapped.command());
             case Put put -> new Etcd("put", LoggedKvRequests.put(put));
             case DeleteRange delete -> new Etcd("delete_range", LoggedKvRequests.delete(delete));
             case Transaction txn -> new Etcd("txn", LoggedKvRequests.txn(txn));

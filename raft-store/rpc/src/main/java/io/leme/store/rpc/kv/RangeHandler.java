@@ -9,11 +9,13 @@ import io.grpc.stub.StreamObserver;
 import io.leme.store.base.BytePool;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.fairness.Requester;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.revision.KeySink;
@@ -44,6 +46,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /// The methods of etcd's KV service that only read: Range and RangeStream. Keys and values are
 /// encoded as they come from storage. Objects of generated classes would cost more than reading and
@@ -60,8 +63,13 @@ public final class RangeHandler {
     private final CurrentStages current;
     private final BooleanSupplier responseMemoryFull;
 
+    private final Requester.Source requesters;
     private final ChunkPool chunks = ChunkPool.sizedForHeap();
     private final BytePool heapRanges = new BytePool(StoreBudget.ofHeap().rangeBytes());
+
+    /// The key spaces' shares of `heapRanges`, by the hash of their prefix.
+    private final List<BytePool.Share> spaceShares =
+            Stream.generate(heapRanges::newShare).limit(1024).toList();
 
     public RangeHandler(
             RequestChecks checks,
@@ -70,7 +78,9 @@ public final class RangeHandler {
             ResponseHeaderFactory headers,
             EventLoopReads eventLoopReads,
             CurrentStages current,
-            BooleanSupplier responseMemoryFull) {
+            BooleanSupplier responseMemoryFull,
+            Requester.Source requesters) {
+        this.requesters = requesters;
         this.checks = checks;
         this.keyValues = keyValues;
         this.callers = callers;
@@ -161,7 +171,13 @@ public final class RangeHandler {
     }
 
     private BytePool.Claim claimUntilCallEnds() {
-        BytePool.Claim claim = ConnectionShare.of(heapRanges).newClaim();
+        LimitedSpace space = requesters.current("").space();
+        BytePool.Share share =
+                space == null
+                        ? ConnectionShare.of(heapRanges)
+                        : spaceShares.get(
+                                Math.floorMod(space.prefix().hashCode(), spaceShares.size()));
+        BytePool.Claim claim = share.newClaim();
         Context.current().addListener(_ -> claim.close(), Runnable::run);
         return claim;
     }

@@ -10,6 +10,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.stub.MetadataUtils;
 import io.leme.common.top.ClientName;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.fairness.Flow;
 import io.leme.store.fairness.Requester;
@@ -17,6 +18,7 @@ import io.leme.store.rpc.call.AuthorInterceptor;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.CommonName;
 import io.leme.store.rpc.call.LoopbackServer;
+import io.leme.store.rpc.call.SpaceHeader;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.history.Author;
@@ -46,9 +48,12 @@ public final class CallOrigin {
     private final String userAgent;
     private final byte @Nullable [] author;
     private final byte @Nullable [] forwarded;
+    private final byte @Nullable [] spaceHeader;
+    private final @Nullable LimitedSpace space;
     private @Nullable ClientName name;
     private volatile boolean heldBack;
 
+    /// @throws StoreErrorException as [SpaceHeader#parse]
     public CallOrigin(ServerCall<?, ?> call, Metadata metadata, CallerAuthenticator callers) {
         this.call = call;
         this.callers = callers;
@@ -56,6 +61,8 @@ public final class CallOrigin {
         this.userAgent = Objects.requireNonNullElse(metadata.get(USER_AGENT), "");
         this.author = metadata.get(AuthorInterceptor.HEADER);
         this.forwarded = LoopbackServer.isCurrentCallInProcess() ? metadata.get(FORWARDED) : null;
+        this.spaceHeader = metadata.get(SpaceHeader.KEY);
+        this.space = spaceHeader == null ? null : SpaceHeader.parse(spaceHeader);
     }
 
     /// Makes the calls of an in-process channel count for a client.
@@ -64,6 +71,18 @@ public final class CallOrigin {
         headers.put(FORWARDED, TopMessages.message(client).build().toByteArray());
         return ClientInterceptors.intercept(
                 loopback, MetadataUtils.newAttachHeadersInterceptor(headers));
+    }
+
+    /// Makes the calls of a channel name the key space of the current call, if that has one.
+    public static Channel inCurrentSpace(Channel channel) {
+        CallOrigin origin = CURRENT.get();
+        if (origin == null || origin.spaceHeader == null) {
+            return channel;
+        }
+        var headers = new Metadata();
+        headers.put(SpaceHeader.KEY, origin.spaceHeader);
+        return ClientInterceptors.intercept(
+                channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
     /// Without the port, which differs between the connections of one client.
@@ -89,14 +108,27 @@ public final class CallOrigin {
         }
 
         @Override
+        public @Nullable LimitedSpace space() {
+            return origin.space;
+        }
+
+        @Override
         public void heldBack() {
             origin.heldBack = true;
         }
     }
 
+    /// Any client can name spaces, so all of them together are only one further identity.
+    private Flow flow(String user) {
+        Flow own = connectionFlow(user);
+        return space == null
+                ? own
+                : new Flow(own.identity().concat("\0spaces"), space.prefix().hashCode());
+    }
+
     /// An author does not count, because any client can name one. Forwarded calls have a flow for
     /// each client's name.
-    private Flow flow(String user) {
+    private Flow connectionFlow(String user) {
         if (forwarded != null) {
             return new Flow(user.isEmpty() ? name().address() : user, name().hashCode());
         }

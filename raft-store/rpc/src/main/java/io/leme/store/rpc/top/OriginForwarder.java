@@ -13,7 +13,9 @@ public final class OriginForwarder implements ClientInterceptor {
     public <ReqT, RespT> ClientCall<ReqT, RespT> interceptCall(
             MethodDescriptor<ReqT, RespT> method, CallOptions options, Channel next) {
         CallOrigin origin = CallOrigin.CURRENT.get();
-        return (origin == null ? next : CallOrigin.onBehalfOf(origin.name(), next))
+        return (origin == null
+                        ? next
+                        : CallOrigin.onBehalfOf(origin.name(), CallOrigin.inCurrentSpace(next)))
                 .newCall(method, options);
     }
 }

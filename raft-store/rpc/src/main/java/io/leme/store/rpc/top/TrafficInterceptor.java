@@ -11,6 +11,8 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.leme.common.top.TrafficMeter;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.rpc.call.Statuses;
 import io.leme.store.rpc.kv.ResponseSizes;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.wire.rpc.SnapshotResponse;
@@ -36,7 +38,13 @@ public final class TrafficInterceptor implements ServerInterceptor {
     public <ReqT, RespT> ServerCall.Listener<ReqT> interceptCall(
             ServerCall<ReqT, RespT> call, Metadata metadata, ServerCallHandler<ReqT, RespT> next) {
         MethodDescriptor.MethodType type = call.getMethodDescriptor().getType();
-        var origin = new CallOrigin(call, metadata, callers);
+        CallOrigin origin;
+        try {
+            origin = new CallOrigin(call, metadata, callers);
+        } catch (StoreErrorException invalid) {
+            call.close(Statuses.of(invalid.error()), new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
         Context named = Context.current().withValue(CallOrigin.CURRENT, origin);
         if (type == MethodDescriptor.MethodType.UNARY && !meter.isCounting()) {
             return Contexts.interceptCall(named, call, metadata, next);

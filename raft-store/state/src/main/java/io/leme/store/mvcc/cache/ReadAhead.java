@@ -4,7 +4,6 @@ import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.base.StoreBudget;
 import io.leme.store.base.Ticker;
-import io.leme.store.command.CallerCommand;
 import io.leme.store.command.Command;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
@@ -12,6 +11,7 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
+import io.leme.store.command.WrappedCommand;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Cursor;
 import io.leme.store.storage.Reader;
@@ -109,8 +109,7 @@ public final class ReadAhead implements AutoCloseable {
             Command command, Predicate<Bytes> withPrevious, Map<Bytes, Boolean> missing) {
         switch (command) {
             case TxnOperation operation -> collect(operation, withPrevious, missing);
-            case CallerCommand callerCommand ->
-                    collect(callerCommand.command(), withPrevious, missing);
+            case WrappedCommand wrapped -> collect(wrapped.command(), withPrevious, missing);
             default -> {
                 // Names no keys.
             }

@@ -32,7 +32,10 @@ public final class KeyCounter {
     private final Set<Bytes> changed = new HashSet<>();
     private final RangeSizes sizes = new RangeSizes();
 
-    private KeyCounter(int maxKeys, List<Bytes> firstKeys, List<Integer> counts) {
+    private final SpaceCounter spaces;
+
+    private KeyCounter(Reader rows, int maxKeys, List<Bytes> firstKeys, List<Integer> counts) {
+        this.spaces = new SpaceCounter(rows);
         this.maxKeys = maxKeys;
         this.firstKeys = array(firstKeys);
         this.counts = BucketCounts.of(counts.stream().mapToInt(Integer::intValue).toArray());
@@ -54,7 +57,7 @@ public final class KeyCounter {
                 });
         return firstKeys.isEmpty()
                 ? counted(rows, maxKeys)
-                : new KeyCounter(maxKeys, firstKeys, counts);
+                : new KeyCounter(rows, maxKeys, firstKeys, counts);
     }
 
     private static KeyCounter counted(Reader rows, int maxKeys) {
@@ -72,7 +75,7 @@ public final class KeyCounter {
             }
         }
         counts.add(count);
-        KeyCounter counter = new KeyCounter(maxKeys, firstKeys, counts);
+        KeyCounter counter = new KeyCounter(rows, maxKeys, firstKeys, counts);
         counter.changed.addAll(firstKeys);
         return counter;
     }
@@ -85,6 +88,11 @@ public final class KeyCounter {
     /// The sizes of the same keys, which are kept in memory only.
     public RangeSizes sizes() {
         return sizes;
+    }
+
+    /// The counts of the key spaces among the same keys.
+    public SpaceCounter spaces() {
+        return spaces;
     }
 
     public void created(Bytes key) {
@@ -117,6 +125,7 @@ public final class KeyCounter {
             }
         }
         changed.clear();
+        spaces.writeCounts(rows);
     }
 
     private void split(int bucket, IndexedBatch rows) {

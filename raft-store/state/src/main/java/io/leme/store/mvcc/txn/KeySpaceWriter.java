@@ -6,6 +6,7 @@ import io.leme.store.command.Compact;
 import io.leme.store.command.DeleteRange;
 import io.leme.store.command.Envelope;
 import io.leme.store.command.KeyVersion;
+import io.leme.store.command.LimitedSpace;
 import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
@@ -21,6 +22,7 @@ import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
+import io.leme.store.mvcc.range.SpaceCount;
 import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionStamp;
@@ -207,6 +209,17 @@ public final class KeySpaceWriter {
         return answer(mutation, path.result(revision, results));
     }
 
+    /// Whether the compares of a transaction hold.
+    public boolean succeeds(Transaction txn) {
+        return TxnPath.decide(txn, keys).succeeded();
+    }
+
+    /// As [SpaceCheck#growth]. The space is counted from now on.
+    public void requireRoom(LimitedSpace space, TxnOperation write) {
+        SpaceCount count = counter.spaces().count(space.prefix(), rows);
+        var _ = new SpaceCheck(space, count.used(), keys).growth(write);
+    }
+
     private Result answer(Mutation mutation, Result result) {
         if (!mutation.hasWholeResult()) {
             return new Result.Rejected(StoreError.RESULT_TOO_LARGE);
@@ -279,6 +292,7 @@ public final class KeySpaceWriter {
     public Result compact(Compact compact) {
         revisions().requireCompactable(compact.revision());
         compactRevision = compact.revision();
+        counter.spaces().dropEmpty(rows);
         return new Result.Compacted(revision);
     }
 
