@@ -104,7 +104,7 @@ final class SecondFormatTest {
     @Test
     void aMemberStopsAtAFormatThatItDoesNotKnow() {
         try (var state = open(BackendKind.HEAP)) {
-            assertThatThrownBy(() -> state.apply(new RaiseFormat(8, List.of())))
+            assertThatThrownBy(() -> state.apply(new RaiseFormat(9, List.of())))
                     .isInstanceOf(UnknownFormatException.class);
         }
     }

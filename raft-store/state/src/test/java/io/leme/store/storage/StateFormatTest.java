@@ -43,11 +43,11 @@ class StateFormatTest {
     @Test
     void aStateOfALaterVersionIsRefused() {
         Batch batch = state.newBatch();
-        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {8}));
+        batch.put(Table.META, KEY, Bytes.wrap(new byte[] {9}));
         state.write(batch);
 
         assertThatExceptionOfType(UnknownFormatException.class)
                 .isThrownBy(() -> StateFormat.checkAndWrite(state))
-                .withMessageContaining("format 8");
+                .withMessageContaining("format 9");
     }
 }

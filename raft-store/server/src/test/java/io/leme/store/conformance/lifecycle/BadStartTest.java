@@ -92,10 +92,10 @@ class BadStartTest {
             Member member = cluster.member(0);
             member.terminate();
             member.awaitEnd(REFUSED);
-            StateFiles.markAsFormat(member, 8);
+            StateFiles.markAsFormat(member, 9);
 
             assertThat(refusal("later-version-refused", member.identityAfter()))
-                    .contains("--data-dir", member.directory().toString(), "format 8");
+                    .contains("--data-dir", member.directory().toString(), "format 9");
         }
     }
 
