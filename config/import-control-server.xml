@@ -207,6 +207,7 @@
     <allow class="io.leme.gateway.http.filter.AuthorizationFilter"/>
     <allow class="io.leme.gateway.http.probe.VersionHandler"/>
     <allow pkg="io.leme.gateway.registry"/>
+    <allow class="io.leme.gateway.storage.SpaceWatches"/>
     <allow class="io.leme.gateway.storage.WriteAuthor"/>
   </subpackage>
 
@@ -317,7 +318,9 @@
 
     <!-- The only place in the storage that names the client. -->
     <subpackage name="etcd">
+      <allow pkg="io.grpc" exact-match="true"/>
       <allow pkg="io.leme.client"/>
+      <allow class="io.leme.wire.rpc.WatchGrpc"/>
       <allow class="io.leme.gateway.config.HistoryRetention"/>
       <allow pkg="io.leme.gateway.storage.etcd"/>
     </subpackage>

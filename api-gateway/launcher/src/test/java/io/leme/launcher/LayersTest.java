@@ -85,6 +85,8 @@ final class LayersTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(KMS, KEYS, "io.leme.common.etcdjson")
+                .and()
+                .haveNameNotMatching(".*[.]GrpcSpaceWatches([$].*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.leme.wire..", "io.grpc..")

@@ -11,6 +11,7 @@ import io.leme.gateway.keys.grpc.Gateways;
 import io.leme.gateway.keys.space.KeyFilters;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.workqueue.WorkGate;
 import io.leme.testbed.load.Loads;
@@ -49,11 +50,12 @@ public class KeyBenchmark extends Microbenchmark {
     public void open() throws IOException, InterruptedException {
         var parts = new GatewayParts(WATCHED_KINDS, closer);
         var store = EchoStore.start(closer);
-        var calls = new KeyCalls(store, true, WorkGate.NONE, parts.memory, () -> false);
+        var calls = new KeyCalls(store, true, WorkGate.NONE, parts.memory);
         // The clock runs fast enough for the limit of written bytes.
         var context =
                 new SpaceContext(
                         calls,
+                        new GrpcSpaceWatches(store),
                         "/registry",
                         () -> parts.catalog,
                         () -> 0,

@@ -159,11 +159,16 @@ public sealed interface Reply {
         State take(List<Message> messages);
 
         /// Time until the source will have a message without a call of `ready`, such as a bookmark
-        /// or its timeout.
+        /// or its timeout; the greatest `long` if it never will.
         long nanosToNext();
 
         /// Minimum time between two writes, so that more messages share a write.
         long pauseNanos();
+
+        /// False for a source that never pauses, and must not wait for the rounds of others.
+        default boolean isPaced() {
+            return true;
+        }
 
         /// Releases the source; it is not polled any more.
         void close();

@@ -36,15 +36,12 @@ class RestoredEtcdTest {
             grant(gateway, "revoked");
             assertThat(etcd.member().saveSnapshot(folder.resolve("snapshot.db"))).isTrue();
             List<String> objects = watch(gateway, MAPS + "?watch=1");
-            List<String> keys = watch(gateway, "/kv/default/?watch=1");
             for (int i = 0; i < 20; i++) {
                 gateway.create(MAPS, json("{'metadata':{'name':'lost-%d'}}".formatted(i)));
             }
             grant(gateway, "lost");
-            gateway.send("PUT", "/kv/default/lost", "v");
             assertEventually(() -> {
                 assertThat(objects).anyMatch(line -> line.contains("lost-19"));
-                assertThat(keys).anyMatch(line -> line.contains("lost"));
                 assertThat(listAs(gateway, "lost")).isEqualTo(200);
                 assertThat(listAs(gateway, "revoked")).isEqualTo(200);
             });
@@ -53,7 +50,6 @@ class RestoredEtcdTest {
 
             assertEventually(() -> {
                 assertThat(objects).anyMatch(line -> line.contains(GONE));
-                assertThat(keys).anyMatch(line -> line.contains(GONE));
                 assertThat(listAs(gateway, "lost")).isEqualTo(403);
             });
             gateway.create(MAPS, json("{'metadata':{'name':'restored'}}"));

@@ -50,6 +50,10 @@ public final class TestStore implements AutoCloseable {
         return "http://127.0.0.1:" + server.clientPort();
     }
 
+    public String inProcessEndpoint() {
+        return server.openInProcess("gateway");
+    }
+
     /// Is closed with the store.
     public LemeClient client() {
         return client;

@@ -8,6 +8,8 @@ import static io.leme.launcher.keys.KeyCluster.parse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
+import io.grpc.Channel;
 import io.leme.client.LemeClient;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Compare;
@@ -20,7 +22,14 @@ import io.leme.client.kv.RangeOptions;
 import io.leme.client.kv.Txn;
 import io.leme.client.watch.WatchEvent;
 import io.leme.client.watch.WatchRequest;
+import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.launcher.cli.ConfiguredGateway;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchGrpc;
+import io.leme.wire.rpc.WatchResponse;
+import io.leme.wire.space.SpaceWatcher;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -166,28 +175,62 @@ abstract class KeySpaceContract {
     }
 
     @Test
-    void watchersOfANamespaceShareOneWatchOfTheStore() throws Exception {
+    void aWatcherGetsTheKeysAndLeasesOfItsNamespaceFromItsGateway() throws Exception {
+        String namespace = cluster.newNamespace();
+        Channel channel =
+                cluster.channel(second, "token", "root-token", "leme-namespace", namespace);
+        var watch = WatchGrpc.newBlockingV2Stub(channel).watch();
+        var create =
+                WatchCreateRequest.newBuilder().setRangeEnd(SpaceLayout.NO_END).setPrevKv(true);
+        // A client's own bounds must not reach the store, which would end this watcher.
+        create.mergeFrom(
+                SpaceWatcher.newBuilder().setFirstRevision(1L << 60).build().toByteArray());
+        watch.write(io.leme.wire.rpc.WatchRequest.newBuilder().setCreateRequest(create).build());
+        assertThat(watch.read().getCreated()).isTrue();
+
+        // The namespace gets its offset only now, and through another gateway.
+        LemeClient client = cluster.client(ROOT, namespace);
+        client.kv()
+                .put(
+                        utf8("a"),
+                        utf8("1"),
+                        PutOptions.standard().withLease(client.leases().grant(3600, 7).id()));
+        WatchResponse leased = watch.read();
+        var put =
+                KVGrpc.newBlockingStub(channel)
+                        .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("a")).build());
+        WatchResponse replaced = watch.read();
+
+        assertThat(leased.getEvents(0).getKv().getKey().toStringUtf8()).isEqualTo("a");
+        assertThat(leased.getEvents(0).getKv().getLease()).isEqualTo(7);
+        assertThat(replaced.getEvents(0).getPrevKv()).isEqualTo(leased.getEvents(0).getKv());
+        assertThat(replaced.getHeader()).isEqualTo(put.getHeader());
+        watch.cancel("done", null);
+    }
+
+    @Test
+    void theWatchersOfAClientEndInTheStoreWithItsStream() throws Exception {
         String namespace = cluster.newNamespace();
         LemeClient client = cluster.client(ROOT, namespace);
         long listed = client.kv().get(utf8("a")).revision();
         cluster.put("/kv/default/elsewhere", "");
         int before = storeWatchers();
-        var events = new CountDownLatch(20);
-        for (int i = 0; i < 20; i++) {
+        var events = new CountDownLatch(200);
+        for (int i = 0; i < 200; i++) {
             client.watches()
                     .watch(
                             WatchRequest.of(KeyRange.single(utf8("a")))
                                     .withStartRevision(listed + 1),
                             _ -> events.countDown(),
-                            _ -> {})
-                    .created()
-                    .get();
+                            _ -> {});
         }
-
         client.kv().put(utf8("a"), utf8(""));
-
         events.await();
-        assertEventually(() -> assertThat(storeWatchers()).isLessThanOrEqualTo(before + 1));
+        assertThat(storeWatchers()).isGreaterThan(before + 100);
+
+        client.close();
+
+        assertEventually(() -> assertThat(storeWatchers()).isLessThan(before + 100));
     }
 
     @Test

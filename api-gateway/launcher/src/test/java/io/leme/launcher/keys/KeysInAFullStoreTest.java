@@ -83,7 +83,7 @@ class KeysInAFullStoreTest {
         try (var client =
                 LemeClient.builder().endpoints("http://127.0.0.1:" + store.getPort()).build()) {
             var memory = new MemoryBudget(32 << 20, System::nanoTime);
-            var calls = new KeyCalls(client, true, WorkGate.NONE, memory, () -> true);
+            var calls = new KeyCalls(client, true, WorkGate.NONE, memory);
 
             assertThat(
                             calls.page(Operations.prefix(ByteString.EMPTY).setLimit(8000), 1 << 20)

@@ -26,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -129,10 +130,10 @@ class KeysInAnOutageTest {
         json(cluster.admin("POST", lock(), ""));
         var waiter = send("POST", lock() + "&wait=2s");
         awaitQueue(2);
+
+        loseStore();
         var watch = WatchGrpc.newBlockingV2Stub(channel()).watch();
         var strict = WatchGrpc.newBlockingV2Stub(channel("hasleader", "true")).watch();
-        loseStore();
-
         var create =
                 WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder().setKey(put("a").getKey()))
@@ -151,6 +152,33 @@ class KeysInAnOutageTest {
         assertThat(waiter.get().statusCode()).isEqualTo(503);
         reachable.set(true);
         awaitQueue(1);
+    }
+
+    @Test
+    void aBrokenConnectionToTheStoreCostsWatchersNoEvent() throws Exception {
+        var strict = WatchGrpc.newBlockingV2Stub(channel("hasleader", "true")).watch();
+        strict.write(
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder().setKey(put("b").getKey()))
+                        .build());
+        assertThat(strict.read().getCreated()).isTrue();
+        String key = "/kv/" + namespace + "/a";
+        var request = HttpRequest.newBuilder(URI.create(gateway.url() + key + "?watch=1")).build();
+        try (var body =
+                gateway.client().http().send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            Iterator<String> lines = body.iterator();
+            cluster.put(key, "before");
+            assertThat(lines.next()).contains("before");
+
+            loseStore();
+            cluster.put(key, "meanwhile");
+            reachable.set(true);
+
+            assertThat(lines.next()).contains("meanwhile");
+        }
+        // After "no leader", such a client would not resume.
+        assertThatThrownBy(strict::read)
+                .hasMessage("UNAVAILABLE: the store has ended the stream; resume it");
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
+import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
@@ -20,19 +21,20 @@ import io.leme.gateway.http.request.Query;
 import io.leme.gateway.keys.space.KeyCaller;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.KeySpaces;
+import io.leme.gateway.keys.space.KeyWatchStream;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.Operations;
-import io.leme.gateway.keys.watch.KeyEvent;
-import io.leme.gateway.keys.watch.NextEvents;
+import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import io.leme.gateway.registry.ResourceList;
+import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.launcher.cli.TestStore;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
@@ -43,13 +45,19 @@ import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.workqueue.WorkGate;
+import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchProgressRequest;
+import io.leme.wire.rpc.WatchRequest;
+import io.leme.wire.rpc.WatchResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +65,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -65,6 +74,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Key spaces that nothing tells of changes, as on a gateway whose caches lag, with a small heap.
 @Tag("server")
@@ -80,17 +91,7 @@ class LaggingKeySpaceTest {
     private final ResourceCatalog catalog =
             new ResourceCatalog(List.of(new Stored("namespaces"), new Stored("resourcequotas")));
 
-    @AutoClose
-    private final KeySpaces spaces =
-            new KeySpaces(
-                    new SpaceContext(
-                            new KeyCalls(store.client(), true, WorkGate.NONE, memory, () -> true),
-                            prefix,
-                            () -> catalog,
-                            oldest::get,
-                            System::nanoTime,
-                            new Random(1)),
-                    _ -> {});
+    @AutoClose private final KeySpaces spaces = spacesOn(store.client());
 
     @BeforeAll
     static void start() throws Exception {
@@ -144,14 +145,8 @@ class LaggingKeySpaceTest {
         createNamespace("second-uid");
         long written = run(Operations.put(KEY, KEY, 0)).revision();
 
-        assertThat(firstEvents(seen + 1)).isEqualTo(new NextEvents.Compacted(written));
-        assertThat(firstEvents(1))
-                .isInstanceOfSatisfying(
-                        NextEvents.Events.class,
-                        all ->
-                                assertThat(all.events())
-                                        .map(KeyEvent::revision)
-                                        .containsExactly(written));
+        assertThat(firstResponse(seen + 1).getCompactRevision()).isEqualTo(written);
+        assertThat(revisions(firstResponse(1))).containsExactly(written);
     }
 
     @Test
@@ -191,8 +186,7 @@ class LaggingKeySpaceTest {
         assertThatThrownBy(
                         () -> run(Operations.of(TxnRequest.newBuilder().addSuccess(past).build())))
                 .hasMessageContaining("compacted");
-        assertEventually(() ->
-                assertThat(firstEvents(written)).isEqualTo(new NextEvents.Compacted(oldest.get())));
+        assertThat(firstResponse(written).getCompactRevision()).isEqualTo(oldest.get());
     }
 
     @Test
@@ -202,26 +196,113 @@ class LaggingKeySpaceTest {
         long written = run(Operations.put(KEY, KEY, 0)).revision();
         oldest.set(written);
 
-        assertEventually(() ->
-                assertThat(firstEvents(seen + 1))
-                        .isInstanceOfSatisfying(
-                                NextEvents.Events.class,
-                                all ->
-                                        assertThat(all.events())
-                                                .map(KeyEvent::revision)
-                                                .containsExactly(written)));
+        assertThat(revisions(firstResponse(seen + 1))).containsExactly(written);
     }
 
     @Test
     void aQuietNamespaceFollowsTheRevisionOfTheStore() throws Exception {
         try (OpenCall call = spaces.with("team", keys -> keys.open(caller()))) {
-            var watch = call.watch(WatchCreateRequest.newBuilder().setKey(KEY).build());
+            KeyWatchStream stream = watch(call, WatchCreateRequest.newBuilder().setKey(KEY));
+            long revision = store.client().kv().put(utf8("elsewhere"), utf8("")).revision();
 
-            store.client().kv().put(utf8("elsewhere"), utf8(""));
+            assertEventually(() -> {
+                stream.send(
+                        WatchRequest.newBuilder()
+                                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                                .build());
+                assertThat(next(stream).getHeader().getRevision()).isEqualTo(revision);
+            });
+        }
+    }
 
-            assertEventually(() ->
-                    assertThat(call.progress(List.of(watch.watch())).orElse(0))
-                            .isGreaterThan(watch.revision()));
+    @Test
+    void aWatcherEndsAsCompactedAtARevisionThatIsTooLargeForTheGateway() throws Exception {
+        putLargeKeys();
+        try (OpenCall call = spaces.with("team", keys -> keys.open(caller()))) {
+            KeyWatchStream stream = watch(call, everything().setPrevKv(true));
+
+            long revision =
+                    run(Operations.of(
+                                    DeleteRangeRequest.newBuilder()
+                                            .setKey(KEY)
+                                            .setRangeEnd(SpaceLayout.NO_END)
+                                            .build()))
+                            .revision();
+
+            assertThat(next(stream).getCompactRevision()).isEqualTo(revision + 1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void stalledWatchersStayWithinTheMemoryAndMakeRoomForOthers(boolean inProcess)
+            throws Exception {
+        String endpoint = inProcess ? store.inProcessEndpoint() : store.endpoint();
+        try (var client = LemeClient.builder().endpoints(endpoint).separateConnections(1).build();
+                KeySpaces own = spacesOn(client)) {
+            List<OpenCall> calls = new ArrayList<>();
+            List<KeyWatchStream> streams = new ArrayList<>();
+            var disconnected = new CountDownLatch(1);
+            for (int i = 0; i < 30; i++) {
+                Reservation request = memory.requests().open(disconnected::countDown);
+                calls.add(
+                        RequestMemory.with(
+                                request, () -> own.with("team", keys -> keys.open(caller()))));
+                streams.add(watch(calls.getLast(), everything()));
+            }
+
+            for (int i = 0; i < 3; i++) {
+                run(Operations.put(KEY, ByteString.copyFrom(new byte[1 << 20]), 0));
+            }
+
+            disconnected.await();
+            assertThat(memory.requests().usedBytes())
+                    .isBetween(8L << 20, memory.requestLimitBytes());
+            // One that has had memory stops at its first event, and misses none when it goes on.
+            KeyWatchStream stalled =
+                    streams.stream().filter(KeyWatchStream::holdsMemory).findFirst().orElseThrow();
+            for (int i = 0; i < calls.size(); i++) {
+                if (!streams.get(i).equals(stalled)) {
+                    calls.get(i).close();
+                }
+            }
+            for (int version = 1; version <= 3; version++) {
+                assertThat(next(stalled).getEvents(0).getKv().getVersion()).isEqualTo(version);
+            }
+            calls.forEach(OpenCall::close);
+            assertEventually(() -> assertThat(memory.requests().usedBytes()).isZero());
+        }
+    }
+
+    @Test
+    void watchersOfAStoreThatHasGoneBackHaveToListAgain(@TempDir Path folders) throws Exception {
+        String url = "http://127.0.0.1:" + ServerPorts.next();
+        String[] flags = {"--listen-client-urls=" + url, "--advertise-client-urls=" + url};
+        var namespace = utf8(prefix + "/namespaces/team");
+        long version = store.client().kv().get(namespace).first().orElseThrow().modRevision();
+        try (var client = LemeClient.builder().endpoints(url).build();
+                KeySpaces own = spacesOn(client)) {
+            OpenCall call;
+            try (var _ = new TestStore(folders.resolve("first"), flags)) {
+                client.kv().put(namespace, utf8(""));
+                call = own.with("team", keys -> keys.open(caller()));
+                // Watchers of one stream are created in order, so the gateway's own exists then.
+                client.watches().watch(KeyRange.single(utf8("any")), _ -> {}).created().get();
+            }
+
+            try (var emptied = new TestStore(folders.resolve("second"), flags)) {
+                assertEventually(() ->
+                        assertThatThrownBy(call::check).hasMessageContaining("has gone back"));
+                // The store gets the namespace at the version that the catalog has.
+                for (long revision = 1; revision < version; ) {
+                    revision = emptied.client().kv().put(namespace, utf8("")).revision();
+                }
+                try (OpenCall again = own.with("team", keys -> keys.open(caller()))) {
+                    assertThatThrownBy(
+                                    () -> watch(again, everything().setStartRevision(version + 2)))
+                            .hasMessageContaining("has gone back");
+                }
+            }
         }
     }
 
@@ -298,12 +379,55 @@ class LaggingKeySpaceTest {
         }
     }
 
-    private NextEvents firstEvents(long from) throws InterruptedException {
+    private KeySpaces spacesOn(LemeClient client) {
+        var calls = new KeyCalls(client, true, WorkGate.NONE, memory);
+        return new KeySpaces(
+                new SpaceContext(
+                        calls,
+                        new GrpcSpaceWatches(client),
+                        prefix,
+                        () -> catalog,
+                        oldest::get,
+                        System::nanoTime,
+                        new Random(1)),
+                _ -> {});
+    }
+
+    private WatchResponse firstResponse(long from) throws InterruptedException {
         try (OpenCall call = spaces.with("team", keys -> keys.open(caller()))) {
-            call.watch(WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(from).build());
-            call.await();
-            return call.poll().orElseThrow().batch();
+            return next(
+                    watch(
+                            call,
+                            WatchCreateRequest.newBuilder().setKey(KEY).setStartRevision(from)));
         }
+    }
+
+    private static WatchCreateRequest.Builder everything() {
+        return WatchCreateRequest.newBuilder().setRangeEnd(SpaceLayout.NO_END);
+    }
+
+    private static KeyWatchStream watch(OpenCall call, WatchCreateRequest.Builder create)
+            throws InterruptedException {
+        KeyWatchStream stream = call.watch(ResponseHeader.getDefaultInstance());
+        stream.send(WatchRequest.newBuilder().setCreateRequest(create).build());
+        assertThat(stream.awaitCreated().getCreated()).isTrue();
+        return stream;
+    }
+
+    private static WatchResponse next(KeyWatchStream stream) throws InterruptedException {
+        while (true) {
+            assertThat(stream.failure()).isEmpty();
+            List<WatchResponse> responses = stream.await(Duration.ofMinutes(1));
+            if (!responses.isEmpty()) {
+                return responses.getFirst();
+            }
+        }
+    }
+
+    private static List<Long> revisions(WatchResponse response) {
+        return response.getEventsList().stream()
+                .map(each -> each.getKv().getModRevision())
+                .toList();
     }
 
     private void createNamespace(String uid) {

@@ -14,6 +14,7 @@ import io.leme.gateway.keys.space.KeyLimits;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.ObjectMeta;
@@ -42,16 +43,13 @@ record KeyWiring(KeyApi api, Gateways gateways) {
         ServedCatalog catalog = wiring.registry().catalog();
         var store =
                 new KeyCalls(
-                        connection.client(),
-                        activity.writable(),
-                        context.gate(),
-                        context.memory(),
-                        stores.store(endpoints)::supportsProgress);
+                        connection.client(), activity.writable(), context.gate(), context.memory());
         LongSupplier oldest =
                 endpoints.equals(settings.store().endpoints()) ? stores.window()::oldest : () -> 0;
         var spaces =
                 new SpaceContext(
                         store,
+                        new GrpcSpaceWatches(connection.client()),
                         settings.store().prefix(),
                         catalog,
                         oldest,

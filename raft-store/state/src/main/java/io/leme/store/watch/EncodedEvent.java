@@ -1,8 +1,10 @@
 package io.leme.store.watch;
 
+import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.mvcc.revision.RevisionEvents;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// An event that is encoded on first use, once for all watchers that receive it.
@@ -12,11 +14,32 @@ public final class EncodedEvent {
     private static final int OVERHEAD_BYTES = 128;
 
     private final Event event;
+    private final Bytes storedKey;
+    private @Nullable WatchedSpace space;
+    private @Nullable EncodedEvent inSpace;
     private @Nullable EventField plain;
     private @Nullable EventField withPrevious;
 
     public EncodedEvent(Event event) {
+        this(event, event.kv().key());
+    }
+
+    private EncodedEvent(Event event, Bytes storedKey) {
         this.event = event;
+        this.storedKey = storedKey;
+    }
+
+    /// The event as the watchers of a selection see it.
+    EncodedEvent seenBy(EventSelection selection) {
+        WatchedSpace wanted = selection.space();
+        if (wanted == null) {
+            return this;
+        }
+        if (inSpace == null || !Objects.equals(wanted, space)) {
+            space = wanted;
+            inSpace = new EncodedEvent(wanted.local(event), storedKey);
+        }
+        return inSpace;
     }
 
     public Event event() {
@@ -29,7 +52,7 @@ public final class EncodedEvent {
             return known;
         }
 
-        EventField fresh = new EventField(event, previous, encoder);
+        EventField fresh = new EventField(event, storedKey, previous, encoder);
         if (previous) {
             withPrevious = fresh;
         } else {

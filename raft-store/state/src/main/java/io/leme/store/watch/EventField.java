@@ -6,8 +6,8 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/// An event as a part of a message. One with large values is not encoded here: a connection writes
-/// it into its own buffer, and a client in this process gets the value without a copy.
+/// An event as a part of a message. One with large values is not encoded here: each receiver writes
+/// it into its own buffer.
 ///
 /// Threads: any.
 public final class EventField {
@@ -22,9 +22,9 @@ public final class EventField {
 
     private final byte @Nullable [] bytes;
 
-    EventField(Event event, boolean withPrevious, EventEncoder encoder) {
+    EventField(Event event, Bytes key, boolean withPrevious, EventEncoder encoder) {
         this.encoder = encoder;
-        this.key = event.kv().key();
+        this.key = key;
         if (EncodedEvent.valueBytes(event, withPrevious) >= LARGE_BYTES) {
             this.event =
                     withPrevious ? event : new Event(event.kind(), event.kv(), Optional.empty());
@@ -38,6 +38,7 @@ public final class EventField {
         }
     }
 
+    /// As it is stored.
     public Bytes key() {
         return key;
     }

@@ -135,7 +135,9 @@ final class HistoryDelivery {
         for (int i = first; i < end; i++) {
             switch (read.result(i)) {
                 case HistoryRead.Result.Compacted(long compactRevision) ->
-                        listener.compacted(watchers.get(i), compactRevision);
+                        listener.compacted(
+                                watchers.get(i),
+                                Math.max(compactRevision, watchers.get(i).firstShown));
                 case HistoryRead.Result.Chunk chunk -> send(watchers.get(i), chunk);
             }
         }
@@ -150,6 +152,11 @@ final class HistoryDelivery {
         long bytes = 0;
         watcher.next = Math.max(before, chunk.next());
         for (RevisionBatcher.Piece piece : chunk.pieces()) {
+            if (piece.first() < watcher.firstShown || watcher.isTooLarge(piece)) {
+                long resumable = watcher.isTooLarge(piece) ? piece.last() + 1 : 0;
+                listener.compacted(watcher, Math.max(resumable, watcher.firstShown));
+                return;
+            }
             bytes += piece.events().bytes();
             if (!fragmenter.offer(watcher, piece, chunk.revision())) {
                 break;

@@ -390,7 +390,7 @@ final class HistoryRead {
                 batch.split();
             }
             lastRevision = revision;
-            batch.add(revision, shared);
+            batch.add(revision, shared.seenBy(request.selection));
         }
     }
 }

@@ -8,7 +8,7 @@ import java.util.SequencedSet;
 public final class HubWatchStream {
     final WatcherTable watchers = new WatcherTable();
     final WatchSendQueue sendQueue;
-    final boolean isQuick;
+    final long maxBatchBytes;
     final WatchConnection connection;
 
     /// The unsynced watchers, beginning with the one that has waited longest for history.
@@ -30,7 +30,7 @@ public final class HubWatchStream {
         this.connection = connection;
         this.hub = hub;
         this.history = history;
-        this.isQuick = sink.isQuick();
+        this.maxBatchBytes = sink.maxBatchBytes();
         this.sendQueue = new WatchSendQueue(sink, connection.queued, hub::unflushed);
     }
 

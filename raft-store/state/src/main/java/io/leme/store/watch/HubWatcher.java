@@ -11,6 +11,7 @@ final class HubWatcher {
     EventSelection selection;
     final boolean progressNotify;
     final boolean fragment;
+    final long firstShown;
 
     /// The next revision to send. Events of earlier ones were sent, or not requested.
     long next;
@@ -38,7 +39,12 @@ final class HubWatcher {
         this.selection = request.selection();
         this.progressNotify = request.progressNotify();
         this.fragment = request.fragment();
+        this.firstShown = request.firstShown();
         this.next = next;
+    }
+
+    boolean isTooLarge(RevisionBatcher.Piece piece) {
+        return !fragment && piece.events().bytes() > stream.maxBatchBytes;
     }
 
     boolean isSynced() {

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Synced watchers by key and range, so that an event visits only the watchers that it matches.
-/// Each range has at most eight groups, which form a linked list.
+/// Each range has at most eight groups, and eight more in its space, which form a linked list.
 final class SyncedWatcherIndex {
     private final Map<Bytes, WatcherGroup> byKey = new HashMap<>();
     private final IntervalTree<WatcherGroup> byRange = new IntervalTree<>();

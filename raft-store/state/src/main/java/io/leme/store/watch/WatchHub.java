@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,9 +58,6 @@ public final class WatchHub implements AutoCloseable {
     /// This map is guarded by its own monitor.
     private final Map<Object, WatchConnection> connections = new HashMap<>();
 
-    /// The open streams whose sinks are not [WatchSink#isQuick].
-    private final AtomicInteger slowStreams = new AtomicInteger();
-
     /// The number of watchers that got events in the last round.
     private volatile int receivers;
 
@@ -98,9 +94,12 @@ public final class WatchHub implements AutoCloseable {
         eventLoop.start();
     }
 
+    public WatchedSpace space(Bytes prefix) {
+        return new WatchedSpace(prefix, views);
+    }
+
     public HubWatchStream open(WatchSink sink) {
         counters.streams.incrementAndGet();
-        slowStreams.addAndGet(sink.isQuick() ? 0 : 1);
         synchronized (connections) {
             WatchConnection connection =
                     connections.computeIfAbsent(
@@ -119,8 +118,7 @@ public final class WatchHub implements AutoCloseable {
     public void changed(List<RevisionEvents> revisions) {
         changed = revisions.getLast().revision();
         int watchers = counters.watchers.get();
-        boolean isSmall =
-                watchers <= FEW_WATCHERS && receivers <= FEW_RECEIVERS && slowStreams.get() == 0;
+        boolean isSmall = watchers <= FEW_WATCHERS && receivers <= FEW_RECEIVERS;
         if (watchers > 0 && !(isSmall && eventLoop.deliverHere(revisions))) {
             eventLoop.changed(revisions);
         }
@@ -203,6 +201,9 @@ public final class WatchHub implements AutoCloseable {
         } else {
             unsync(watcher, next);
         }
+        if (next < request.firstRevision()) {
+            new HistoryListener().compacted(watcher, request.firstRevision());
+        }
     }
 
     /// Reserves the memory of a watcher that it does not refuse.
@@ -216,7 +217,7 @@ public final class WatchHub implements AutoCloseable {
         if (request.startRevision() < 0) {
             return StoreError.COMPACTED.text();
         }
-        return memory.tryAdd(stream.connection, request.selection().range())
+        return memory.tryAdd(stream.connection, request.selection())
                 ? null
                 : StoreError.TOO_MANY_WATCHERS.text();
     }
@@ -251,7 +252,6 @@ public final class WatchHub implements AutoCloseable {
         stream.watchers.clear();
         watching.remove(stream);
         counters.streams.decrementAndGet();
-        slowStreams.addAndGet(stream.isQuick ? 0 : -1);
     }
 
     /// Removes the watchers of a closed stream, and then the stream from its connection.

@@ -1,6 +1,7 @@
 package io.leme.store.watch;
 
-/// Sends messages to a client. Called by the hub's thread only.
+/// Sends messages to a client. Called by the hub's thread only, which may be the one that applies,
+/// so it only passes them on to another thread.
 public interface WatchSink {
     /// False while enough messages are waiting in the transport. The owner of the sink calls
     /// [HubWatchStream#ready] when that is over.
@@ -18,10 +19,9 @@ public interface WatchSink {
     /// Sends buffered messages.
     void flush();
 
-    /// Whether [#send] and [#flush] only pass messages to another thread, and run no code of the
-    /// client. The answer never changes.
-    default boolean isQuick() {
-        return false;
+    /// A watcher without fragments ends as compacted at a larger batch. The answer never changes.
+    default long maxBatchBytes() {
+        return Long.MAX_VALUE;
     }
 
     /// Returns a value that is equal for the streams of one connection.

@@ -92,7 +92,7 @@ final class WatcherGroup {
         RevisionBatcher batch = new RevisionBatcher(encoder, selection.withPrevious());
         for (Selected selected : round) {
             if (selected.revision >= from) {
-                batch.add(selected.revision, selected.event);
+                batch.add(selected.revision, selected.event.seenBy(selection));
             }
         }
         return batch.pieces();

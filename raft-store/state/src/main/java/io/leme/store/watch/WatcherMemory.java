@@ -20,9 +20,12 @@ final class WatcherMemory {
         this.limitBytes = limitBytes;
     }
 
-    /// Returns false if a watcher of `range` does not fit.
-    boolean tryAdd(WatchConnection connection, KeyInterval range) {
-        long leftByOthers = limitBytes - usedBytes.get() + connection.watcherBytes;
+    /// Returns false if a watcher does not fit. Key spaces leave a sixteenth to the gateways'
+    /// caches.
+    boolean tryAdd(WatchConnection connection, EventSelection selection) {
+        KeyInterval range = selection.range();
+        long limit = selection.space() == null ? limitBytes : limitBytes / 16 * 15;
+        long leftByOthers = limit - usedBytes.get() + connection.watcherBytes;
         if (connection.watcherBytes + bytes(range) > leftByOthers / 8 * 7) {
             refusals.incrementAndGet();
             return false;

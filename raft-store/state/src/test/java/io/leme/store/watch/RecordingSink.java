@@ -5,34 +5,21 @@ import java.util.List;
 
 /// A client that writes down what it is sent, and can stop reading.
 final class RecordingSink implements WatchSink {
-    private final boolean quick;
     private final List<WatchMessage> received = new ArrayList<>();
     private volatile boolean ready = true;
     private volatile int room = Integer.MAX_VALUE;
     private int asked;
     private Object connection = this;
 
-    RecordingSink() {
-        this(false);
-    }
-
-    RecordingSink(boolean quick) {
-        this.quick = quick;
-    }
+    RecordingSink() {}
 
     RecordingSink(String connection) {
-        this(false);
         this.connection = connection;
     }
 
     @Override
     public Object connection() {
         return connection;
-    }
-
-    @Override
-    public boolean isQuick() {
-        return quick;
     }
 
     @Override

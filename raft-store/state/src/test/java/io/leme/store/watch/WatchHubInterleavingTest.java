@@ -67,7 +67,7 @@ final class WatchHubInterleavingTest {
     /// all that has come meanwhile.
     private static final class Watched {
         private final ScriptedStore store = new ScriptedStore();
-        private final RecordingSink client = new RecordingSink(true);
+        private final RecordingSink client = new RecordingSink();
         private final WatchHub hub =
                 new WatchHub(store, new TextEvents(), Runnable::run, 0, this::failed);
         private final HubWatchStream stream = hub.open(client);

@@ -1,5 +1,6 @@
 package io.leme.store.watch;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,61 @@ class WatchHubTest {
                     false,
                     false,
                     false);
+
+    @Test
+    void aSpaceCoversOnlyTheKeysOfItsApplications() {
+        try (HubUnderTest under = new HubUnderTest()) {
+            WatchedSpace space = under.hub.space(Bytes.utf8("s/"));
+
+            assertThat(space.covers(KeyInterval.ofPrefix(Bytes.utf8("s/k/")))).isTrue();
+            assertThat(space.covers(KeyInterval.single(Bytes.utf8("s/k/a")))).isTrue();
+            assertThat(
+                            List.of(
+                                    KeyInterval.single(Bytes.utf8("s/offset")),
+                                    KeyInterval.ofPrefix(Bytes.utf8("s/")),
+                                    new KeyInterval(Bytes.utf8("s/k/a"), Bytes.utf8("s/m")),
+                                    new KeyInterval(Bytes.utf8("s/k/a"), KeyInterval.OPEN_END)))
+                    .noneMatch(space::covers);
+        }
+    }
+
+    @Test
+    void watchersOfASpaceShareEventsWithoutItsPrefix() {
+        try (HubUnderTest under = new HubUnderTest()) {
+            var stored = new RecordingSink();
+            watchEverything(under, stored);
+            List<RecordingSink> tenants = List.of(new RecordingSink(), new RecordingSink());
+            for (RecordingSink sink : tenants) {
+                var keys =
+                        new EventSelection(
+                                KeyInterval.ofPrefix(Bytes.utf8("s/k/")),
+                                false,
+                                false,
+                                false,
+                                under.hub.space(Bytes.utf8("s/")));
+                under.hub.open(sink).create(new WatcherSpec(0, keys, 0, false, false));
+            }
+            under.rest();
+
+            under.commit(new Change("s/k/a", Optional.of("1")));
+            under.rest();
+
+            List<byte[]> events =
+                    Stream.of(stored, tenants.get(0), tenants.get(1))
+                            .map(sink ->
+                                    ((WatchMessage.Events) sink.take().getLast())
+                                            .batch()
+                                            .fields()
+                                            .getFirst()
+                                            .bytes())
+                            .toList();
+            assertThat(events.get(1))
+                    .isSameAs(events.get(2))
+                    .asString(UTF_8)
+                    .isEqualTo(new String(events.get(0), UTF_8).replace("s/k/", ""))
+                    .doesNotContain("s/k/");
+        }
+    }
 
     @Test
     @Tag("slow")

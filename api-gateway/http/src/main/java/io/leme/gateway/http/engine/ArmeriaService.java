@@ -307,13 +307,17 @@ final class ArmeriaService implements HttpService {
                 new ResponseBodySink(
                         writer, chunked ? Optional.of(call.memory()) : Optional.empty());
         if (chunked ? run(source, sink) : runUntilStopped(source, sink)) {
-            if (!source.trailers().isEmpty()) {
-                boolean _ = writer.tryWrite(trailers(source.trailers()));
-            }
-            writer.close();
+            finish(source, writer);
         } else {
             writer.close(new IOException("the body could not be written to its end"));
         }
+    }
+
+    private static void finish(Reply.Source source, HttpResponseWriter writer) {
+        if (!source.trailers().isEmpty()) {
+            boolean _ = writer.tryWrite(trailers(source.trailers()));
+        }
+        writer.close();
     }
 
     private void sendBatched(
@@ -330,7 +334,9 @@ final class ArmeriaService implements HttpService {
                             source.stop();
                             drain.closed(source);
                         });
-        writeSchedulers.computeIfAbsent(loop, WatchWriteScheduler::new).open(nonBlocking, writer);
+        writeSchedulers
+                .computeIfAbsent(loop, WatchWriteScheduler::new)
+                .open(nonBlocking, writer, () -> finish(source, writer));
     }
 
     /// Writes a stream until it ends or the server stops.

@@ -61,8 +61,10 @@ final class WatchWriteBatcher {
     }
 
     /// Writes a source until it ends or the client disconnects.
-    void open(Reply.NonBlockingSource source, HttpResponseWriter writer) {
-        var stream = new Stream(source, writer);
+    ///
+    /// @param end closes the writer when the source has ended
+    void open(Reply.NonBlockingSource source, HttpResponseWriter writer, Runnable end) {
+        var stream = new Stream(source, writer, end);
         source.open(stream::ready);
         pauseNanos = source.pauseNanos();
         stream.ready();
@@ -142,13 +144,15 @@ final class WatchWriteBatcher {
     private final class Stream {
         private final Reply.NonBlockingSource source;
         private final HttpResponseWriter writer;
+        private final Runnable closeWriter;
         private final AtomicBoolean queued = new AtomicBoolean();
         private CompletableFuture<Void> consumed = CompletableFuture.completedFuture(null);
         private boolean awaitingClient;
         private @Nullable ScheduledFuture<?> timer;
         private boolean ended;
 
-        Stream(Reply.NonBlockingSource source, HttpResponseWriter writer) {
+        Stream(Reply.NonBlockingSource source, HttpResponseWriter writer, Runnable closeWriter) {
+            this.closeWriter = closeWriter;
             this.source = source;
             this.writer = writer;
         }
@@ -196,7 +200,7 @@ final class WatchWriteBatcher {
                 case MORE -> writeWhenConsumed();
                 case ENDED -> {
                     end();
-                    writer.close();
+                    closeWriter.run();
                 }
             }
         }
@@ -224,6 +228,9 @@ final class WatchWriteBatcher {
 
         private void scheduleWrite() {
             long nanos = source.nanosToNext();
+            if (nanos == Long.MAX_VALUE) {
+                return;
+            }
             // The end of a watch can move forward.
             if (timer != null && timer.getDelay(TimeUnit.NANOSECONDS) - TIMER_SLACK_NANOS > nanos) {
                 timer.cancel(false);
@@ -266,9 +273,11 @@ final class WatchWriteBatcher {
         private static final int STREAMS_IN_A_ROW = 16;
 
         private final List<WatchWriteBatcher> batchers;
+        private final WatchWriteBatcher unpaced;
         private final AtomicInteger opened = new AtomicInteger();
 
         WatchWriteScheduler(EventLoop loop) {
+            unpaced = new WatchWriteBatcher(loop, 0);
             batchers =
                     IntStream.range(0, BATCHERS)
                             .mapToObj(
@@ -277,9 +286,14 @@ final class WatchWriteBatcher {
         }
 
         /// Writes a source until it ends or the client disconnects.
-        void open(Reply.NonBlockingSource source, HttpResponseWriter writer) {
-            batchers.get(Math.floorMod(opened.getAndIncrement() / STREAMS_IN_A_ROW, BATCHERS))
-                    .open(source, writer);
+        void open(Reply.NonBlockingSource source, HttpResponseWriter writer, Runnable end) {
+            WatchWriteBatcher batcher =
+                    source.isPaced()
+                            ? batchers.get(
+                                    Math.floorMod(
+                                            opened.getAndIncrement() / STREAMS_IN_A_ROW, BATCHERS))
+                            : unpaced;
+            batcher.open(source, writer, end);
         }
     }
 }

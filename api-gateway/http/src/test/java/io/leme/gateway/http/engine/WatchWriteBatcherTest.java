@@ -120,7 +120,7 @@ class WatchWriteBatcherTest {
     private static HttpResponseWriter open(Told source, WatchWriteBatcher shift) {
         HttpResponseWriter writer = HttpResponse.streaming();
         writer.write(ResponseHeaders.of(200));
-        shift.open(source, writer);
+        shift.open(source, writer, writer::close);
         return writer;
     }
 

@@ -12,6 +12,7 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.http.BodyStream;
+import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.memory.RequestMemory;
@@ -40,20 +41,20 @@ final class GrpcFrames {
     private GrpcFrames() {}
 
     static byte[] framed(MessageLite message) {
-        return framed(message, 0);
-    }
-
-    /// @param following the bytes of further fields, which are sent after the result
-    static byte[] framed(MessageLite message, int following) {
         int size = message.getSerializedSize();
         byte[] frame = new byte[PREFIX_BYTES + size];
-        ByteBuffer.wrap(frame).putInt(1, size + following);
+        ByteBuffer.wrap(frame).putInt(1, size);
         try {
             message.writeTo(CodedOutputStream.newInstance(frame, PREFIX_BYTES, size));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
         return frame;
+    }
+
+    static Message framed(byte[] encoded) {
+        return Message.of(
+                ByteBuffer.allocate(PREFIX_BYTES).putInt(1, encoded.length).array(), encoded);
     }
 
     /// The only message of a request.

@@ -52,14 +52,14 @@ final class GrpcInbound<T extends GeneratedMessage> implements AutoCloseable {
     }
 
     private void read() {
-        var body = (BodyStream) call.caller().exchange().request().body();
-        byte[] rest = {};
         try {
-            for (byte[] part = body.nextPart(); part != null; part = body.nextPart()) {
-                byte[] bytes = Arrays.copyOf(rest, rest.length + part.length);
-                System.arraycopy(part, 0, bytes, rest.length, part.length);
-                rest = Arrays.copyOfRange(bytes, deliver(bytes), bytes.length);
-            }
+            read(
+                    call,
+                    parser,
+                    message -> {
+                        messages.put(message);
+                        call.wake();
+                    });
             ended = true;
         } catch (StoreException | ApiException e) {
             failure = e;
@@ -69,19 +69,32 @@ final class GrpcInbound<T extends GeneratedMessage> implements AutoCloseable {
         call.wake();
     }
 
-    /// @return the offset after the last whole message
-    private int deliver(byte[] bytes) throws InterruptedException {
-        int offset = 0;
-        while (bytes.length - offset >= GrpcFrames.PREFIX_BYTES) {
-            int length = GrpcFrames.length(bytes, offset, GrpcFrames.SMALL);
-            if (bytes.length - offset - GrpcFrames.PREFIX_BYTES < length) {
-                break;
+    /// Takes the messages of a client, and may keep the next one waiting.
+    @FunctionalInterface
+    interface Receiver<T> {
+        void accept(T message) throws InterruptedException;
+    }
+
+    /// Reads on this thread until the client closes its side.
+    static <T extends GeneratedMessage> void read(
+            OpenCall call, Parser<T> parser, Receiver<T> receiver) throws InterruptedException {
+        var body = (BodyStream) call.caller().exchange().request().body();
+        byte[] rest = {};
+        for (byte[] part = body.nextPart(); part != null; part = body.nextPart()) {
+            byte[] bytes = Arrays.copyOf(rest, rest.length + part.length);
+            System.arraycopy(part, 0, bytes, rest.length, part.length);
+            int offset = 0;
+            while (bytes.length - offset >= GrpcFrames.PREFIX_BYTES) {
+                int length = GrpcFrames.length(bytes, offset, GrpcFrames.SMALL);
+                if (bytes.length - offset - GrpcFrames.PREFIX_BYTES < length) {
+                    break;
+                }
+                receiver.accept(
+                        GrpcFrames.parse(parser, bytes, offset + GrpcFrames.PREFIX_BYTES, length));
+                offset += GrpcFrames.PREFIX_BYTES + length;
             }
-            messages.put(GrpcFrames.parse(parser, bytes, offset + GrpcFrames.PREFIX_BYTES, length));
-            call.wake();
-            offset += GrpcFrames.PREFIX_BYTES + length;
+            rest = Arrays.copyOfRange(bytes, offset, bytes.length);
         }
-        return offset;
     }
 
     @Override

@@ -25,8 +25,7 @@ import java.util.stream.Stream;
 /// The replies to gRPC calls. Failures have etcd's codes and texts, by which its clients decide
 /// whether to log in again or to retry.
 final class GrpcReplies {
-    private static final HttpField CONTENT_TYPE =
-            new HttpField("content-type", GrpcProtocol.CONTENT_TYPE);
+    static final HttpField CONTENT_TYPE = new HttpField("content-type", GrpcProtocol.CONTENT_TYPE);
     private static final List<HttpField> OK = List.of(new HttpField(GrpcProtocol.STATUS, "0"));
     private static final List<HttpField> COMPLETE = List.of(CONTENT_TYPE, OK.getFirst());
 
@@ -59,11 +58,14 @@ final class GrpcReplies {
                     @Override
                     public List<HttpField> end(
                             Optional<RuntimeException> failure, Reply.Sink sink) {
-                        Request request = call.caller().exchange().request();
-                        return failure.map(each -> trailers(resumable(etcd(each), request)))
-                                .orElse(OK);
+                        return failure.map(each -> trailers(call, each)).orElse(OK);
                     }
                 });
+    }
+
+    /// How a stream ends after a [StoreException] or an [ApiException].
+    static List<HttpField> trailers(OpenCall call, RuntimeException failure) {
+        return trailers(resumable(etcd(failure), call.caller().exchange().request()));
     }
 
     /// Notes the status of a call that has failed, and returns the failure as the filters record

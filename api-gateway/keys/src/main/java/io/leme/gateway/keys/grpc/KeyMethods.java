@@ -62,9 +62,10 @@ record KeyMethods(GatewayHeaders headers) {
                 KV + "DeleteRange",
                 operation(DeleteRangeRequest.parser(), DELETE, Operations::of, this::delete));
         all.put(KV + "Txn", operation(TxnRequest.parser(), UPDATE, Operations::of, this::txn));
-        all.put(
-                "/etcdserverpb.Watch/Watch",
-                streaming(WATCH, call -> new GrpcWatchStream(call, headers)));
+        var watch =
+                new KeyRequest(
+                        WATCH, (keys, caller) -> GrpcWatchStream.open(headers, keys, caller));
+        all.put("/etcdserverpb.Watch/Watch", new GrpcMethod(WATCH, true, _ -> watch));
         all.put(LEASE + "LeaseGrant", unary(LeaseGrantRequest.parser(), UPDATE, this::grant));
         all.put(LEASE + "LeaseRevoke", unary(LeaseRevokeRequest.parser(), DELETE, this::revoke));
         all.put(LEASE + "LeaseKeepAlive", streaming(UPDATE, call -> sink -> keepAlive(call, sink)));

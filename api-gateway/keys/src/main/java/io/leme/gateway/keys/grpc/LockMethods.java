@@ -19,9 +19,6 @@ import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
-import io.leme.gateway.keys.watch.KeyEvent;
-import io.leme.gateway.keys.watch.KeyWatch;
-import io.leme.gateway.keys.watch.NextEvents;
 import io.leme.wire.election.CampaignRequest;
 import io.leme.wire.election.CampaignResponse;
 import io.leme.wire.election.LeaderKey;
@@ -31,6 +28,7 @@ import io.leme.wire.election.ProclaimRequest;
 import io.leme.wire.election.ProclaimResponse;
 import io.leme.wire.election.ResignRequest;
 import io.leme.wire.election.ResignResponse;
+import io.leme.wire.kv.Event;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.lock.LockRequest;
 import io.leme.wire.lock.LockResponse;
@@ -43,7 +41,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /// The services Lock and Election of etcd.
@@ -158,7 +155,9 @@ record LockMethods(GatewayHeaders headers) {
     private void observeTerm(KeyLock lock, OpenCall call, Reply.Sink sink)
             throws InterruptedException {
         RangeResponse oldest = lock.holder();
-        Optional<ByteString> leader = Operations.first(oldest).map(KeyValue::getKey);
+        ByteString[] leader = {
+            Operations.first(oldest).map(KeyValue::getKey).orElse(ByteString.EMPTY)
+        };
         List<Message> responses = new ArrayList<>();
         Operations.first(oldest)
                 .ifPresent(kv ->
@@ -166,34 +165,28 @@ record LockMethods(GatewayHeaders headers) {
                                 Message.of(
                                         GrpcFrames.framed(
                                                 leader(oldest.getHeader().getRevision(), kv)))));
-        KeyWatch watch =
-                call.watch(lock.changes(oldest.getHeader().getRevision() + 1).build()).watch();
-        boolean ended = false;
-        while (!ended) {
-            call.send(sink, responses);
-            call.await();
-            NextEvents batch =
-                    call.poll()
-                            .map(OpenCall.Delivery::batch)
-                            .orElse(new NextEvents.Events(List.of(), 0));
-            ended = batch instanceof NextEvents.Compacted;
-            for (KeyEvent event :
-                    batch instanceof NextEvents.Events(var events, _)
-                            ? events
-                            : List.<KeyEvent>of()) {
-                if (!ended && event.kv().getKey().equals(leader.orElse(event.kv().getKey()))) {
-                    leader = Optional.of(event.kv().getKey());
-                    ended = event.isDelete();
-                    if (!ended) {
-                        responses.add(
-                                Message.of(
-                                        GrpcFrames.framed(leader(event.revision(), event.kv()))));
-                    }
-                }
-            }
-        }
-        call.cancel(watch);
         call.send(sink, responses);
+        lock.watch(
+                oldest.getHeader().getRevision() + 1,
+                call,
+                response -> {
+                    for (Event event : response.getEventsList()) {
+                        if (leader[0].isEmpty() || leader[0].equals(event.getKv().getKey())) {
+                            leader[0] = event.getKv().getKey();
+                            if (event.getType() == Event.EventType.DELETE) {
+                                return true;
+                            }
+                            responses.add(
+                                    Message.of(
+                                            GrpcFrames.framed(
+                                                    leader(
+                                                            event.getKv().getModRevision(),
+                                                            event.getKv()))));
+                            call.send(sink, responses);
+                        }
+                    }
+                    return false;
+                });
     }
 
     private LeaderResponse leader(long revision, KeyValue kv) {

@@ -10,20 +10,23 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.keys.space.CallSource;
 import io.leme.gateway.keys.space.KeyCaller;
+import io.leme.gateway.keys.space.KeyWatchStream;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
-import io.leme.gateway.keys.watch.KeyEvent;
-import io.leme.gateway.keys.watch.KeyWatch;
-import io.leme.gateway.keys.watch.NextEvents;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.codec.JsonText;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchProgressRequest;
+import io.leme.wire.rpc.WatchRequest;
+import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -31,10 +34,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A watch as lines of JSON, or as server-sent events. The ID of such an event is its revision; all
 /// but the last event of a revision have `REVISION.N`, so that a client can resume after any of
-/// them.
+/// them. The watch outlasts a stream of the store, because few of its clients resume by themselves.
 ///
 /// Threads: that of the request.
 final class RestWatch implements CallSource.Writer {
@@ -43,15 +47,27 @@ final class RestWatch implements CallSource.Writer {
     /// Below the idle timeouts of common proxies.
     private static final long PROGRESS_NANOS = Duration.ofSeconds(15).toNanos();
 
+    /// The store ignores a request for progress while a watcher catches up.
+    private static final Duration CATCH_UP_POLL = Duration.ofMillis(20);
+
+    private static final Duration LONGEST_CATCH_UP = Duration.ofSeconds(5);
+    private static final WatchRequest PROGRESS_REQUEST =
+            WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build();
     private static final Set<Integer> PASSING = Set.of(429, 503, 504);
     private static final byte[] LINE_FEED = {'\n'};
 
     private final OpenCall call;
-    private final KeyWatch watch;
+
+    /// Its start revision is the first that the client lacks.
+    private final WatchCreateRequest.Builder watcher;
+
     private final boolean serverSent;
     private final boolean progress;
     private final Position start;
     private final List<Message> messages = new ArrayList<>();
+    private KeyWatchStream store;
 
     /// Where a watch begins.
     ///
@@ -60,9 +76,14 @@ final class RestWatch implements CallSource.Writer {
     private record Position(long revision, long skipped) {}
 
     private RestWatch(
-            OpenCall call, KeyWatch watch, boolean serverSent, boolean progress, Position start) {
+            OpenCall call,
+            WatchCreateRequest.Builder watcher,
+            boolean serverSent,
+            boolean progress,
+            Position start) {
         this.call = call;
-        this.watch = watch;
+        this.watcher = watcher;
+        this.store = call.watch(ResponseHeader.getDefaultInstance());
         this.serverSent = serverSent;
         this.progress = progress;
         this.start = start;
@@ -94,17 +115,39 @@ final class RestWatch implements CallSource.Writer {
                         .setRangeEnd(range.getRangeEnd())
                         .setStartRevision(start.revision())
                         .setPrevKv(target.flag("previous"));
+        // The read waits for a store that is away, and finds a namespace that was made again.
+        long _ = keys.revision();
         OpenCall call = keys.open(caller);
-        OpenCall.Started started = call.closeOnFailure(() -> call.watch(create.build()));
-        var watch = new RestWatch(call, started.watch(), serverSent, progress, start);
+        return call.closeOnFailure(
+                () -> new RestWatch(call, create, serverSent, progress, start).reply());
+    }
+
+    private Reply reply() throws InterruptedException {
+        long revision = create();
         if (serverSent && start.revision() == 0) {
-            watch.addProgress(started.revision());
-        } else if (!keys.isReadable(start.revision(), caller)) {
+            addProgress(revision);
+        } else if (!call.keys().isReadable(start.revision(), call.caller())) {
             // The status says whether the watcher has missed what it may no longer read.
-            boolean _ = call.closeOnFailure(watch::poll);
+            var limit = new WaitLimit(LONGEST_CATCH_UP);
+            while (watcher.getStartRevision() == start.revision()
+                    && !limit.isOver()
+                    && store.failure().isEmpty()) {
+                store.send(PROGRESS_REQUEST);
+                receive(CATCH_UP_POLL);
+            }
         }
-        return CallSource.stream(call, serverSent ? EVENT_STREAM : "application/x-ndjson", watch)
-                .with("leme-revision", Long.toString(started.revision()));
+        return CallSource.stream(call, serverSent ? EVENT_STREAM : "application/x-ndjson", this)
+                .with("leme-revision", Long.toString(revision));
+    }
+
+    /// @return the revision of the store when it had the watcher
+    private long create() throws InterruptedException {
+        store.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+        WatchResponse created = store.awaitCreated();
+        if (watcher.getStartRevision() == 0) {
+            watcher.setStartRevision(created.getHeader().getRevision() + 1);
+        }
+        return created.getHeader().getRevision();
     }
 
     private static Position position(String lastId, long from) {
@@ -126,26 +169,49 @@ final class RestWatch implements CallSource.Writer {
         long reported = call.now();
         while (true) {
             call.send(sink, messages);
-            call.await();
-            boolean _ = poll();
+            if (store.failure().isPresent()) {
+                resume();
+            }
+            receive(Duration.ofNanos(reported + PROGRESS_NANOS - call.now()));
             if (call.now() - reported >= PROGRESS_NANOS) {
                 reported = call.now();
-                call.progress(List.of(watch)).ifPresentOrElse(this::addProgress, this::addComment);
+                addComment();
+                store.send(PROGRESS_REQUEST);
             }
         }
     }
 
-    /// @return whether there is something to send
-    private boolean poll() throws InterruptedException {
-        switch (call.poll().map(OpenCall.Delivery::batch).orElse(null)) {
-            case NextEvents.Events(var events, _) -> add(events);
-            case NextEvents.Compacted(long revision) ->
-                    throw ApiErrors.expired(
-                            "the events before revision %d are gone; list the keys again"
-                                    .formatted(revision));
-            case null -> {}
+    private void resume() throws InterruptedException {
+        store.close();
+        try {
+            long _ = call.keys().revision();
+        } catch (ApiException failure) {
+            // A key space that ends while the read waits has a better reason.
+            call.check();
+            throw failure;
         }
-        return !messages.isEmpty();
+        store = call.watch(ResponseHeader.getDefaultInstance());
+        long _ = create();
+    }
+
+    private void receive(Duration longest) throws InterruptedException {
+        for (WatchResponse response : store.await(longest)) {
+            if (response.getCanceled()) {
+                throw ApiErrors.expired(
+                        "the events before revision %d are gone; list the keys again"
+                                .formatted(response.getCompactRevision()));
+            }
+            List<Event> events = response.getEventsList();
+            long reached =
+                    events.isEmpty()
+                            ? response.getHeader().getRevision()
+                            : events.getLast().getKv().getModRevision();
+            if (events.isEmpty()) {
+                addProgress(reached);
+            }
+            add(events);
+            watcher.setStartRevision(reached + 1);
+        }
     }
 
     /// An `EventSource` tries again after the end of a stream, but not after a status other than
@@ -181,27 +247,26 @@ final class RestWatch implements CallSource.Writer {
         return List.of();
     }
 
-    private void add(List<KeyEvent> events) throws InterruptedException {
-        boolean previous = watch.request().getPrevKv();
-        KeyEvent.Form form = previous ? KeyEvent.Form.JSON_WITH_PREVIOUS : KeyEvent.Form.JSON;
+    private void add(List<Event> events) throws InterruptedException {
         call.reserve(
-                KeyJson.encodingBytes(events.stream().flatMap(event -> event.unencoded(form))));
+                Message.size(messages)
+                        + KeyJson.encodingBytes(
+                                events.stream()
+                                        .flatMap(event ->
+                                                Stream.of(event.getKv(), event.getPrevKv()))));
 
         long count = 0;
         for (int i = 0; i < events.size(); i++) {
-            KeyEvent event = events.get(i);
+            long revision = events.get(i).getKv().getModRevision();
             boolean last =
-                    i + 1 == events.size() || events.get(i + 1).revision() > event.revision();
+                    i + 1 == events.size() || events.get(i + 1).getKv().getModRevision() > revision;
             count++;
-            if (event.revision() > start.revision() || count > start.skipped()) {
-                Message line = event.encoded(form, RestWatch::encode);
+            if (revision > start.revision() || count > start.skipped()) {
+                Message line = encode(events.get(i));
                 messages.add(
                         serverSent
                                 ? framed(
-                                        "id: "
-                                                + event.revision()
-                                                + (last ? "" : "." + count)
-                                                + "\n",
+                                        "id: " + revision + (last ? "" : "." + count) + "\n",
                                         line.body())
                                 : line);
             }

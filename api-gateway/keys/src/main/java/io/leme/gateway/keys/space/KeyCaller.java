@@ -67,6 +67,16 @@ public final class KeyCaller {
         requireRights(again);
     }
 
+    /// Equal for callers that [#confirm] decides alike.
+    Object access() {
+        return List.of(
+                exchange.request().credentials(),
+                exchange.user(),
+                exchange.impersonator(),
+                info,
+                rights);
+    }
+
     Author author() {
         return new Author(
                 exchange.user().name(),

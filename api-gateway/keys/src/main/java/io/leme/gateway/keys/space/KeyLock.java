@@ -7,8 +7,6 @@ import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
-import io.leme.gateway.keys.watch.KeyWatch;
-import io.leme.gateway.keys.watch.NextEvents;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
@@ -20,7 +18,6 @@ import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchCreateRequest;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -201,29 +198,17 @@ public final class KeyLock {
     private static void awaitDeletion(
             List<ByteString> watched, long after, OpenCall call, WaitLimit limit)
             throws InterruptedException {
-        List<KeyWatch> watches = new ArrayList<>();
-        for (ByteString key : watched) {
-            watches.add(
-                    call.watch(
-                                    WatchCreateRequest.newBuilder()
-                                            .setKey(key)
-                                            .setStartRevision(after + 1)
-                                            .addFilters(WatchCreateRequest.FilterType.NOPUT)
-                                            .build())
-                            .watch());
-        }
-        boolean deleted = false;
-        while (!deleted && !limit.isOver()) {
-            call.await(limit.left());
-            deleted =
-                    call.poll()
-                            .filter(each ->
-                                    !(each.batch() instanceof NextEvents.Events(var events, _)
-                                            && events.isEmpty()))
-                            .isPresent();
-            call.releaseMemory();
-        }
-        watches.forEach(call::cancel);
+        call.watchUntil(
+                watched.stream()
+                        .map(key ->
+                                WatchCreateRequest.newBuilder()
+                                        .setKey(key)
+                                        .setStartRevision(after + 1)
+                                        .addFilters(WatchCreateRequest.FilterType.NOPUT)
+                                        .build())
+                        .toList(),
+                limit,
+                response -> response.getEventsCount() > 0);
     }
 
     /// The oldest key, if there is one.
@@ -231,12 +216,16 @@ public final class KeyLock {
         return keys.range(byCreation(RangeRequest.SortOrder.ASCEND).build(), caller);
     }
 
-    /// The keys of the queue, from a revision on.
-    public WatchCreateRequest.Builder changes(long from) {
-        return WatchCreateRequest.newBuilder()
-                .setKey(prefix)
-                .setRangeEnd(SpaceLayout.endOf(prefix))
-                .setStartRevision(from);
+    /// Passes on the changes of the queue from a revision on, until `isLast` says so or some are
+    /// lost.
+    public void watch(long from, OpenCall call, OpenCall.Visitor isLast)
+            throws InterruptedException {
+        var queue =
+                WatchCreateRequest.newBuilder()
+                        .setKey(prefix)
+                        .setRangeEnd(SpaceLayout.endOf(prefix))
+                        .setStartRevision(from);
+        call.watchUntil(List.of(queue.build()), new WaitLimit(Duration.ofDays(36_500)), isLast);
     }
 
     /// Changes the value of a key that was created at a revision.

@@ -165,10 +165,7 @@ final class KeyQuota {
     private NamespaceGuard.Done writeInTurn(RequestOp operation, KeyAmounts limits, Author author)
             throws InterruptedException {
         while (true) {
-            boolean _ =
-                    feed.await(
-                            guard.revision(),
-                            context.store().hasReliableProgress() ? FEED_WAIT : Duration.ZERO);
+            boolean _ = feed.await(guard.revision(), FEED_WAIT);
             KeyAmounts growth = growth(operation, replaced(operation));
             OptionalLong counted = reserve(growth, limits);
             if (counted.isEmpty()) {

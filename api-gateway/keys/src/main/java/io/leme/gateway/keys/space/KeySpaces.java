@@ -3,8 +3,8 @@ package io.leme.gateway.keys.space;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyErrors;
-import io.leme.gateway.keys.watch.KeyFeed;
 import io.leme.machinery.codec.ApiObject;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
@@ -13,7 +13,6 @@ import io.leme.wire.rpc.StatusRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -26,16 +25,12 @@ public final class KeySpaces implements AutoCloseable {
     /// As long as [ByteRate] remembers.
     private static final long IDLE_NANOS = Duration.ofMinutes(10).toNanos();
 
-    private static final long MAX_EVENT_BYTES = 16L << 20;
-
     private final SpaceContext context;
     private final Consumer<String> onChange;
     private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
     private final PeriodicTask sweeps;
     private final StoreRoom room;
-
-    /// The highest revision that an ended feed had; any may be lost once one has gone back.
-    private final LongAccumulator seenRevision = new LongAccumulator(Math::max, 0);
+    private final RewindWatch rewind;
 
     private static final class InUse {
         private final NamespaceKeys keys;
@@ -62,6 +57,12 @@ public final class KeySpaces implements AutoCloseable {
                                                 MaintenanceGrpc.getStatusMethod(),
                                                 StatusRequest.getDefaultInstance()),
                         context.nanoTime());
+        this.rewind =
+                new RewindWatch(
+                        context,
+                        () ->
+                                spaces.forEach(
+                                        (name, each) -> drop(name, each, RewindWatch.expired())));
         this.sweeps = PeriodicTask.start("key-spaces", SWEEP_INTERVAL, this::sweep);
     }
 
@@ -114,28 +115,18 @@ public final class KeySpaces implements AutoCloseable {
         }
         if (known == null) {
             ApiObject namespace = context.namespace(name);
+            rewind.start();
             known =
                     spaces.computeIfAbsent(
                             name,
                             _ ->
                                     new InUse(
                                             new NamespaceKeys(
-                                                    context,
-                                                    namespace,
-                                                    this::eventBytes,
-                                                    room,
-                                                    seenRevision::get),
+                                                    context, namespace, room, rewind::hasSeen),
                                             now));
         }
         known.usedNanos = now;
         return known.keys;
-    }
-
-    /// The key spaces share as much as the histories of all kinds have.
-    private long eventBytes() {
-        return Math.min(
-                MAX_EVENT_BYTES,
-                context.store().memory().historyLimitBytes() / Math.max(1, spaces.size()));
     }
 
     private void sweep() {
@@ -146,27 +137,43 @@ public final class KeySpaces implements AutoCloseable {
                 drop(name, each);
                 return;
             }
+            each.keys.confirmCalls();
+            // Another gateway's reset or an operator may have replaced the offset.
+            each.keys.translation().leases().forget();
             each.keys
                     .feed()
-                    .sweep()
+                    .known()
                     .filter(usage -> !usage.equals(each.reported))
                     .ifPresent(usage -> {
                         each.reported = usage;
                         onChange.accept(name);
                     });
         });
+        if (spaces.isEmpty()) {
+            rewind.close();
+        } else {
+            rewind.start();
+        }
     }
 
+    /// Another key space may have the name by now, which clients find when they come back.
     private void drop(String name, InUse space) {
-        KeyFeed feed = space.keys.feed();
-        seenRevision.accumulate(feed.wentBack() ? Long.MAX_VALUE : feed.revision());
+        drop(
+                name,
+                space,
+                ApiErrors.serviceUnavailable(
+                        "the keys of namespace %s have ended".formatted(name)));
+    }
+
+    private void drop(String name, InUse space, ApiException reason) {
         spaces.remove(name, space);
-        space.keys.close();
+        space.keys.end(reason);
     }
 
     @Override
     public void close() {
         sweeps.close();
+        rewind.close();
         spaces.forEach(this::drop);
     }
 }

@@ -43,6 +43,9 @@ final class NamespaceGuard {
     private volatile State state;
     private volatile boolean ended;
 
+    /// The revision that has created the namespace; 0 until it is needed.
+    private volatile long created;
+
     private record State(Compare unchanged, boolean terminating) {}
 
     /// The result of an operation.
@@ -109,7 +112,9 @@ final class NamespaceGuard {
     /// see.
     long firstWatchable(long from) {
         var key = RangeRequest.newBuilder().setKey(state.unchanged().getKey()).setKeysOnly(true);
-        long created = read(key.build()).getKvs(0).getCreateRevision();
+        if (created == 0) {
+            created = read(key.build()).getKvs(0).getCreateRevision();
+        }
         try {
             return from > created
                             || from <= 1

@@ -11,18 +11,23 @@ import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.keys.watch.KeyFeed;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
-import java.util.function.LongSupplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /// The key space of one namespace, for as long as that has one UID.
 ///
 /// Threads: any.
-public final class NamespaceKeys implements AutoCloseable {
+public final class NamespaceKeys {
     /// The prefix and the numbers of a key in a response.
     private static final long KEY_BYTES = 100;
 
@@ -32,10 +37,13 @@ public final class NamespaceKeys implements AutoCloseable {
     private final KeyFeed feed;
     private final KeyQuota quota;
     private final NamespaceLeases leases;
-    private final LongSupplier seenRevision;
+    private final BooleanSupplier wentBack;
     private final Set<OpenCall> calls = new HashSet<>();
 
-    /// The memory of the open calls and their watchers.
+    /// The callers whose rights are being confirmed, by [KeyCaller#access].
+    private final Set<Object> confirming = ConcurrentHashMap.newKeySet();
+
+    /// The memory of the open calls.
     private long heldBytes;
 
     /// The result of an operation.
@@ -43,21 +51,16 @@ public final class NamespaceKeys implements AutoCloseable {
     /// @param revision of the store after it
     public record Result(ResponseOp response, long revision) {}
 
-    /// @param eventBytes the limit of its recent events
-    /// @param seenRevision if the store is below it, the store has gone back
+    /// @param wentBack whether the store is known to have lost revisions
     NamespaceKeys(
-            SpaceContext context,
-            ApiObject namespace,
-            LongSupplier eventBytes,
-            StoreRoom room,
-            LongSupplier seenRevision) {
+            SpaceContext context, ApiObject namespace, StoreRoom room, BooleanSupplier wentBack) {
         var layout = new SpaceLayout(context.root(), namespace.meta().uid());
         this.context = context;
-        this.seenRevision = seenRevision;
+        this.wentBack = wentBack;
         this.guard = new NamespaceGuard(context, namespace);
         this.translation =
                 new KeyTranslation(layout, new LeaseIds(context.store(), layout, context.random()));
-        this.feed = new KeyFeed(context.store(), translation, eventBytes);
+        this.feed = new KeyFeed(context.store(), layout);
         this.quota = new KeyQuota(context, guard, layout, feed, room);
         this.leases = new NamespaceLeases(context, guard, translation, quota);
     }
@@ -116,8 +119,8 @@ public final class NamespaceKeys implements AutoCloseable {
     }
 
     /// etcd lets a watch start in the future. After a restore, such a revision is a lost one.
-    boolean isLost(long startRevision, long current) {
-        return startRevision > current + 1 && current < seenRevision.getAsLong();
+    boolean isLost(long startRevision) {
+        return wentBack.getAsBoolean() && startRevision > revision() + 1;
     }
 
     /// The current revision of the store.
@@ -149,7 +152,7 @@ public final class NamespaceKeys implements AutoCloseable {
     }
 
     /// One namespace gets an eighth of the gateway's memory at most.
-    synchronized void charge(long bytes) {
+    private void charge(long bytes) {
         MemoryBudget memory = context.store().memory();
         if (bytes > 0
                 && (heldBytes + bytes > memory.totalBytes() / 8 || !memory.hasRoom(heldBytes))) {
@@ -163,6 +166,36 @@ public final class NamespaceKeys implements AutoCloseable {
         if (calls.remove(call)) {
             charge(-OpenCall.BYTES);
         }
+    }
+
+    /// Ends the open calls whose callers have lost a right. Equal callers share one check, which
+    /// has a thread of its own, because it may wait for a webhook.
+    void confirmCalls() {
+        openCalls().stream()
+                .collect(Collectors.groupingBy(call -> call.caller().access()))
+                .forEach((access, same) -> {
+                    if (confirming.add(access)) {
+                        Thread.startVirtualThread(() -> confirm(access, same));
+                    }
+                });
+    }
+
+    private void confirm(Object access, List<OpenCall> same) {
+        try {
+            same.getFirst().caller().confirm();
+        } catch (RuntimeException failure) {
+            ApiException refusal =
+                    failure instanceof ApiException api
+                            ? api
+                            : ApiErrors.retryLater("the rights of the call can't be confirmed");
+            same.forEach(call -> call.unconfirmed(refusal));
+        } finally {
+            confirming.remove(access);
+        }
+    }
+
+    private synchronized List<OpenCall> openCalls() {
+        return List.copyOf(calls);
     }
 
     synchronized boolean hasOpenCalls() {
@@ -186,13 +219,13 @@ public final class NamespaceKeys implements AutoCloseable {
     }
 
     boolean isEnded() {
-        return guard.isEnded() || feed.isClosed();
+        return guard.isEnded();
     }
 
-    /// Open calls end at their next check.
-    @Override
-    public void close() {
+    /// Refuses all further operations, and ends the open calls with a reason.
+    void end(ApiException reason) {
         guard.end();
         feed.close();
+        openCalls().forEach(call -> call.fail(reason));
     }
 }

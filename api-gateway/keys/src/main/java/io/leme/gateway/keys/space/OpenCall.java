@@ -3,59 +3,49 @@ package io.leme.gateway.keys.space;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.keys.store.KeyErrors;
-import io.leme.gateway.keys.watch.KeyWatch;
-import io.leme.gateway.keys.watch.NextEvents;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchRequest;
+import io.leme.wire.rpc.WatchResponse;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A call that stays open: a stream, or a wait for a lock. It ends within seconds when its caller
-/// loses a right or its namespace ends.
+/// loses a right or its namespace ends, and takes no processor time while it waits.
 ///
-/// Threads: one runs it. Any may wake or close it.
+/// Threads: one runs it. Any may wake, fail or close it.
 public final class OpenCall implements AutoCloseable {
     /// Its thread, and the state of its HTTP stream.
     static final long BYTES = 16 * 1024;
 
     /// Below the shortest time to live of a lease.
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
-
-    private static final long WATCH_BYTES = 1024;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /// Two writes may wait for a client. Larger ones are charged to the request.
     private static final long SMALL_WRITE_BYTES = BYTES / 2;
 
     private static final int ATTEMPTS_TO_GROW = 10;
-    private static final String GONE_BACK = "the store has gone back; list the keys again";
 
     private final NamespaceKeys keys;
     private final KeyCaller caller;
     private final Optional<Reservation> memory = RequestMemory.current();
     private final Semaphore signal = new Semaphore(0);
-    private final Queue<KeyWatch> behind = new ConcurrentLinkedQueue<>();
-    private final Set<KeyWatch> watches = ConcurrentHashMap.newKeySet();
-    private long checkedNanos;
+    private volatile Runnable onWake = this::signal;
+    private volatile @Nullable ApiException failure;
+    private @Nullable KeyWatchStream stream;
     private boolean charged;
     private long renewed;
-
-    /// The first revision that the caller may see of the past that is being read; 0 for any.
-    private long shownFrom;
 
     private @Nullable Thread runner;
     private boolean closed;
@@ -66,13 +56,9 @@ public final class OpenCall implements AutoCloseable {
         T run() throws InterruptedException;
     }
 
-    /// The next events of a watcher.
-    public record Delivery(KeyWatch watch, NextEvents batch) {}
-
     OpenCall(NamespaceKeys keys, KeyCaller caller) {
         this.keys = keys;
         this.caller = caller;
-        this.checkedNanos = now();
     }
 
     public NamespaceKeys keys() {
@@ -137,148 +123,109 @@ public final class OpenCall implements AutoCloseable {
         renewed = lease;
     }
 
-    /// Checks the rights again if that is due.
-    ///
     /// @throws ApiException if the call has to end
     public void check() {
-        if (keys.feed().wentBack()) {
-            throw ApiErrors.expired(GONE_BACK);
-        }
-        if (keys.isEnded()) {
-            // Another key space may have the name by now, which the client finds when it comes
-            // back.
-            throw ApiErrors.serviceUnavailable(
-                    "the keys of namespace %s have ended".formatted(caller.namespace()));
-        }
-        if (now() - checkedNanos >= CHECK_INTERVAL.toNanos()) {
-            caller.confirm();
-            checkedNanos = now();
+        ApiException reason = failure;
+        if (reason != null) {
+            throw reason;
         }
     }
 
-    /// Adds a watcher, from the start revision of the request or else from now on.
-    ///
-    /// @return the watcher, and the current revision of the store
-    public Started watch(WatchCreateRequest request) throws InterruptedException {
-        var watch =
-                new KeyWatch(
-                        request,
-                        each -> {
-                            behind.add(each);
-                            wake();
-                        });
-        keys.feed().ensureRunning();
-        synchronized (this) {
-            if (closed) {
-                throw new InterruptedException("the call is closed");
+    public Optional<RuntimeException> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /// Ends the call at its next [#check], and its stream of the store at once.
+    public synchronized void fail(ApiException reason) {
+        if (failure == null) {
+            failure = reason;
+            if (stream != null) {
+                stream.cancel();
             }
-            keys.charge(bytes(watch));
-            watches.add(watch);
-            keys.feed().recent().add(watch);
+            wake();
         }
-        long revision = keys.revision();
-        if (keys.isLost(request.getStartRevision(), revision)) {
-            cancel(watch);
-            throw ApiErrors.expired(GONE_BACK);
-        }
-        keys.feed()
-                .recent()
-                .start(
-                        watch,
-                        request.getStartRevision() > 0 ? request.getStartRevision() : revision + 1);
-        return new Started(watch, revision);
     }
 
-    /// A new watcher, and the revision at which it was created.
-    public record Started(KeyWatch watch, long revision) {}
+    void unconfirmed(ApiException refusal) {
+        fail(refusal);
+    }
 
-    public synchronized void cancel(KeyWatch watch) {
-        if (watches.remove(watch)) {
-            keys.feed().recent().remove(watch);
-            keys.charge(-bytes(watch));
+    /// Opens a stream of the store in the place of the last one.
+    ///
+    /// @param header names the cluster and the member in the responses
+    public synchronized KeyWatchStream watch(ResponseHeader header) {
+        check();
+        closeStream();
+        stream = new KeyWatchStream(this, header);
+        return stream;
+    }
+
+    /// Passes the responses for some watchers on, until `isLast` says so or the time is over. It
+    /// also returns when the store ends a watcher or the stream.
+    void watchUntil(List<WatchCreateRequest> watchers, WaitLimit limit, Visitor isLast)
+            throws InterruptedException {
+        try (KeyWatchStream opened = watch(ResponseHeader.getDefaultInstance())) {
+            for (WatchCreateRequest each : watchers) {
+                opened.send(WatchRequest.newBuilder().setCreateRequest(each).build());
+            }
+            while (!limit.isOver() && opened.failure().isEmpty()) {
+                for (WatchResponse response : opened.await(limit.left())) {
+                    if (response.getCanceled() || isLast.test(response)) {
+                        return;
+                    }
+                }
+            }
+            // The next attempt may fail in the same way.
+            await(Duration.ofNanos(Math.min(PAUSE.toNanos(), limit.leftNanos())));
         }
+    }
+
+    /// Takes the responses of a stream of the store.
+    @FunctionalInterface
+    public interface Visitor {
+        boolean test(WatchResponse response) throws InterruptedException;
+    }
+
+    /// For a call that has no thread: [#wake] runs this from now on, which must not block.
+    public void onWake(Runnable ready) {
+        onWake = ready;
     }
 
     public void wake() {
+        onWake.run();
+    }
+
+    private void signal() {
         if (signal.availablePermits() == 0) {
             signal.release();
         }
     }
 
-    /// Waits until a watcher is behind or the call is woken, and for [#CHECK_INTERVAL] at most.
+    /// Waits until the call is woken, and perhaps not as long.
     public void await(Duration longest) throws InterruptedException {
-        if (behind.isEmpty()) {
-            boolean _ =
-                    signal.tryAcquire(
-                            Math.min(longest.toNanos(), CHECK_INTERVAL.toNanos()),
-                            TimeUnit.NANOSECONDS);
-        }
+        check();
+        long nanos = Math.min(longest.toNanos(), renewed == 0 ? Long.MAX_VALUE : PAUSE.toNanos());
+        boolean _ = signal.tryAcquire(nanos, TimeUnit.NANOSECONDS);
         check();
         if (renewed != 0) {
             Cleanup.attempt("renew the lease of a waiter", () -> keys.leases().keepAlive(renewed));
         }
-        if (!watches.isEmpty()) {
-            keys.feed().ensureRunning();
-        }
     }
 
     public void await() throws InterruptedException {
-        await(CHECK_INTERVAL);
+        await(Duration.ofNanos(Long.MAX_VALUE));
     }
 
-    /// How many watchers are behind. So many calls of [#poll] give each of them one turn.
-    public int waiting() {
-        return behind.size();
-    }
-
-    /// The events of the watcher that has been behind the longest. One that gets
-    /// [NextEvents.Compacted] is cancelled.
-    public Optional<Delivery> poll() throws InterruptedException {
-        KeyWatch watch = behind.poll();
-        if (watch == null || !watches.contains(watch)) {
-            return Optional.empty();
-        }
-        NextEvents batch = keys.feed().take(watch, this::beginRead);
-        // A watcher may resume from history that its caller can't read, if it missed nothing there.
-        long first =
-                switch (batch) {
-                    case NextEvents.Events(var events, _) ->
-                            events.isEmpty() ? Long.MAX_VALUE : events.getFirst().revision();
-                    case NextEvents.Compacted(long revision) -> revision;
-                };
-        if (first < shownFrom) {
-            batch = new NextEvents.Compacted(shownFrom);
-        }
-        shownFrom = 0;
-        if (batch instanceof NextEvents.Compacted) {
-            cancel(watch);
-        }
-        return Optional.of(new Delivery(watch, batch));
-    }
-
-    /// @return the first revision from which a watcher may go on
-    private long beginRead(long from, long bytes) throws InterruptedException {
-        reserve(bytes);
-        check();
-        shownFrom = keys.isReadable(from, caller) ? 0 : keys.context().oldestRevision().getAsLong();
-        return keys.guard().firstWatchable(from);
-    }
-
-    /// Waits briefly until the feed has reached the current revision of the store.
-    public void catchUp() throws InterruptedException {
-        if (keys.context().store().hasReliableProgress()) {
-            boolean _ = keys.feed().await(keys.revision(), CHECK_INTERVAL);
-        }
-    }
-
-    /// The revision up to which these watchers have all their events; empty if one is behind.
-    public OptionalLong progress(Collection<KeyWatch> of) {
-        return keys.feed().recent().progress(of);
-    }
-
-    /// The revision up to which the namespace has been followed.
-    public long revision() {
-        return keys.feed().revision();
+    /// An empty reservation of the caller, which disconnects its client when that stalls.
+    Reservation newReservation() {
+        Reservation more =
+                keys.context()
+                        .store()
+                        .memory()
+                        .requests()
+                        .open(() -> memory.ifPresent(Reservation::disconnect));
+        more.assignTo(caller.exchange().user().name());
+        return more;
     }
 
     /// Sends messages and empties the list. A client that does not read large ones is disconnected
@@ -320,14 +267,14 @@ public final class OpenCall implements AutoCloseable {
                 if (holds && attempt == ATTEMPTS_TO_GROW) {
                     throw refused;
                 }
-                Thread.sleep(CHECK_INTERVAL);
+                Thread.sleep(PAUSE);
                 check();
             }
         }
     }
 
     /// Releases what was reserved.
-    void releaseMemory() {
+    private void releaseMemory() {
         if (charged) {
             charged = false;
             memory.ifPresent(each -> {
@@ -341,7 +288,8 @@ public final class OpenCall implements AutoCloseable {
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            List.copyOf(watches).forEach(this::cancel);
+            fail(KeyErrors.cancelled());
+            closeStream();
             keys.closed(this);
             if (runner != null) {
                 runner.interrupt();
@@ -349,7 +297,9 @@ public final class OpenCall implements AutoCloseable {
         }
     }
 
-    private static long bytes(KeyWatch watch) {
-        return WATCH_BYTES + 2L * watch.request().getSerializedSize();
+    private void closeStream() {
+        if (stream != null) {
+            stream.close();
+        }
     }
 }

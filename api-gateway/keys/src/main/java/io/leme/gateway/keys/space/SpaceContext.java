@@ -4,6 +4,7 @@ import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.SpaceWatches;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
@@ -19,6 +20,7 @@ import java.util.random.RandomGenerator;
 /// @param random for secrets
 public record SpaceContext(
         KeyCalls store,
+        SpaceWatches watches,
         String objectPrefix,
         Supplier<ResourceCatalog> catalog,
         LongSupplier oldestRevision,

@@ -28,7 +28,6 @@ import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
-import java.util.function.BooleanSupplier;
 
 /// The calls of the store, with stored keys and lease IDs. Each response is charged to the memory
 /// of the request before it is read, and each write passes the gate of resets.
@@ -52,22 +51,14 @@ public final class KeyCalls {
     private final boolean writable;
     private final WorkGate gate;
     private final MemoryBudget memory;
-    private final BooleanSupplier reliableProgress;
 
-    /// @param reliableProgress whether requested progress never gets ahead of the events
-    public KeyCalls(
-            LemeClient client,
-            boolean writable,
-            WorkGate gate,
-            MemoryBudget memory,
-            BooleanSupplier reliableProgress) {
+    public KeyCalls(LemeClient client, boolean writable, WorkGate gate, MemoryBudget memory) {
         this.client = client;
         this.calls = ((GrpcKv) client.kv()).calls();
         this.batcher = new TxnBatcher(calls, Thread::startVirtualThread);
         this.writable = writable;
         this.gate = gate;
         this.memory = memory;
-        this.reliableProgress = reliableProgress;
     }
 
     public LemeClient client() {
@@ -76,10 +67,6 @@ public final class KeyCalls {
 
     public boolean isWritable() {
         return writable;
-    }
-
-    public boolean hasReliableProgress() {
-        return reliableProgress.getAsBoolean();
     }
 
     public MemoryBudget memory() {

@@ -1,5 +1,7 @@
 package io.leme.gateway.keys.store;
 
+import static io.leme.common.space.LeaseRotation.rotate;
+
 import com.google.protobuf.ByteString;
 import io.leme.client.kv.Author;
 import io.leme.wire.kv.KeyValue;
@@ -78,15 +80,5 @@ public final class LeaseIds {
                 found.map(each -> Long.parseLong(each.getValue().toStringUtf8())).orElse(UNKNOWN);
         offset = loaded;
         return loaded;
-    }
-
-    /// Rotates the magnitude within 1 to the greatest `long`.
-    static long rotate(long id, long distance) {
-        if (id < 0) {
-            return id == NEVER_GRANTED ? id : -rotate(-id, distance);
-        }
-        long forward = Math.floorMod(distance, Long.MAX_VALUE);
-        long room = Long.MAX_VALUE - forward;
-        return id > room ? id - room : id + forward;
     }
 }

@@ -3,10 +3,8 @@ package io.leme.gateway.keys.watch;
 import com.google.protobuf.ByteString;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
-import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.convert.ByteStringConverter;
-import io.leme.client.kv.Author;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.watch.WatchBatch;
 import io.leme.client.watch.WatchEvent;
@@ -14,65 +12,42 @@ import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.Watcher;
 import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyCalls;
-import io.leme.gateway.keys.store.KeyTranslation;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Follows one namespace with one watch of the store, for its watchers and its quota. It starts
-/// when it is first needed, and again after a failure.
+/// Follows one namespace with one watch of the store, for its quota. It starts when it is first
+/// needed, and again after a failure.
 ///
-/// Threads: any. The lock of this object is taken before that of [RecentEvents].
+/// Threads: any.
 public final class KeyFeed implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(KeyFeed.class);
 
     /// The store ignores a request for progress while the watcher catches up.
     private static final long PROGRESS_MILLIS = 20;
 
-    /// A feed that is broken for so many sweeps is closed, so that its watchers try another
-    /// gateway.
-    private static final int MAX_BROKEN_SWEEPS = 5;
-
     private final KeyCalls store;
-    private final KeyTranslation translation;
-    private final RecentEvents recent;
+    private final SpaceLayout layout;
     private final ReentrantLock starting = new ReentrantLock();
     private final LongAccumulator largest = new LongAccumulator(Math::max, 0);
     private volatile @Nullable Run running;
     private long revision;
     private boolean closed;
-    private volatile boolean wentBack;
 
     /// The usage of the namespace at a revision.
     public record Counted(KeyAmounts usage, long revision) {}
 
-    /// @param limitBytes of the recent events
-    public KeyFeed(KeyCalls store, KeyTranslation translation, LongSupplier limitBytes) {
+    public KeyFeed(KeyCalls store, SpaceLayout layout) {
         this.store = store;
-        this.translation = translation;
-        this.recent = new RecentEvents(limitBytes);
-    }
-
-    public RecentEvents recent() {
-        return recent;
-    }
-
-    /// Starts the feed unless it runs. Those who wait for events call this regularly.
-    public void ensureRunning() throws InterruptedException {
-        var _ = run();
+        this.layout = layout;
     }
 
     /// Waits until the keys have been counted, which takes a read of all of them after a start.
@@ -93,8 +68,7 @@ public final class KeyFeed implements AutoCloseable {
         }
     }
 
-    /// Waits until the feed has reached a revision of the store. Without reliable progress it only
-    /// gets as far as its last event.
+    /// Waits until the feed has reached a revision of the store.
     ///
     /// @return false after the timeout
     public boolean await(long wanted, Duration timeout) throws InterruptedException {
@@ -122,68 +96,12 @@ public final class KeyFeed implements AutoCloseable {
         return revision;
     }
 
-    /// Admits a read of past events from the store.
-    @FunctionalInterface
-    public interface ReadAdmission {
-        /// @param bytes the memory that the read needs
-        /// @return the first revision that may be read
-        long admit(long from, long bytes) throws InterruptedException;
-    }
-
-    /// The next events of a watcher, from memory or from the store.
-    public NextEvents take(KeyWatch watch, ReadAdmission reads) throws InterruptedException {
-        while (true) {
-            Optional<NextEvents> batch = recent.take(watch);
-            Optional<RecentEvents.Gap> gap =
-                    batch.isPresent() ? Optional.empty() : recent.gap(watch);
-            if (gap.isPresent()) {
-                long oldest = reads.admit(gap.get().from(), PastEvents.MEMORY_BYTES);
-                if (gap.get().from() < oldest) {
-                    return new NextEvents.Compacted(oldest);
-                }
-
-                batch = Optional.of(read(watch, gap.get()));
-            }
-            if (batch.isPresent()) {
-                return batch.get();
-            }
-        }
-    }
-
-    private NextEvents read(KeyWatch watch, RecentEvents.Gap gap) throws InterruptedException {
-        Run run = run();
-        if (!store.hasReliableProgress() && !run.hasEvents && store.isWritable()) {
-            // Gives the gap an end that the read can see.
-            var touch = PutRequest.newBuilder().setKey(translation.layout().fence()).build();
-            var _ = store.write(KVGrpc.getPutMethod(), touch, Author.NONE);
-        }
-        NextEvents batch = new PastEvents(store, translation, watch, gap).read();
-        if (batch instanceof NextEvents.Events(_, long through)) {
-            recent.filled(watch, through);
-        }
-        return batch;
-    }
-
-    /// Drops old events. To be called every few seconds.
-    ///
-    /// @return the usage, if the feed runs and has counted it
-    public Optional<KeyAmounts> sweep() {
-        recent.sweep();
+    /// The usage, if the feed runs and has counted it.
+    public synchronized Optional<KeyAmounts> known() {
         Run run = running;
-        if (run == null) {
-            return Optional.empty();
-        }
-        if (recent.isWatched()) {
-            // The watchers of a quiet namespace are told that the store goes on.
-            run.requestProgress();
-        }
-        synchronized (this) {
-            run.brokenSweeps = run.connected ? 0 : run.brokenSweeps + 1;
-            if (run.brokenSweeps > MAX_BROKEN_SWEEPS) {
-                close();
-            }
-            return Optional.ofNullable(run.initial).map(run.growth::plus);
-        }
+        return run == null
+                ? Optional.empty()
+                : Optional.ofNullable(run.initial).map(run.growth::plus);
     }
 
     private Run run() throws InterruptedException {
@@ -201,7 +119,6 @@ public final class KeyFeed implements AutoCloseable {
     }
 
     private Run start() {
-        SpaceLayout layout = translation.layout();
         long current =
                 store.range(RangeRequest.newBuilder().setKey(layout.fence()).build())
                         .getHeader()
@@ -213,14 +130,11 @@ public final class KeyFeed implements AutoCloseable {
                         .withPrevious(true);
         var run = new Run();
         synchronized (this) {
-            wentBack |= current < revision;
-            if (closed || wentBack) {
-                closed = true;
+            if (closed) {
                 throw ApiErrors.serviceUnavailable(
                         "the keys of the namespace are being read again");
             }
             revision = current;
-            recent.skipTo(current);
             running = run;
             run.watcher = store.watch(request, run);
         }
@@ -228,16 +142,6 @@ public final class KeyFeed implements AutoCloseable {
                 .name("key-usage")
                 .start(() -> run.count(new UsageScan(store, layout, current, largest::accumulate)));
         return run;
-    }
-
-    /// Whether it was closed, or [#wentBack].
-    public synchronized boolean isClosed() {
-        return closed || wentBack;
-    }
-
-    /// Whether its revisions belong to another history than the store has now.
-    public boolean wentBack() {
-        return wentBack;
     }
 
     @Override
@@ -252,9 +156,6 @@ public final class KeyFeed implements AutoCloseable {
     /// One watch of the store, and the usage since its start. Guarded by the lock of the feed.
     private final class Run implements WatchListener {
         private volatile @Nullable Watcher watcher;
-        private volatile boolean hasEvents;
-        private volatile boolean connected = true;
-        private int brokenSweeps;
         private @Nullable KeyAmounts initial;
         private KeyAmounts growth = KeyAmounts.NONE;
         private @Nullable StoreException failure;
@@ -273,16 +174,13 @@ public final class KeyFeed implements AutoCloseable {
 
         void requestProgress() {
             Watcher open = watcher;
-            if (open != null && store.hasReliableProgress()) {
+            if (open != null) {
                 open.requestProgress();
             }
         }
 
         @Override
         public void onEvents(WatchBatch batch) {
-            SpaceLayout layout = translation.layout();
-            boolean watched = recent.isWatched();
-            List<KeyEvent> events = new ArrayList<>();
             KeyAmounts change = KeyAmounts.NONE;
             for (WatchEvent event : batch.events()) {
                 ByteString key = ByteStringConverter.toWire(event.kv().key());
@@ -298,49 +196,23 @@ public final class KeyFeed implements AutoCloseable {
                     largest.accumulate(added.bytes());
                     change = change.plus(added);
                 }
-                if (!layout.isKey(key)) {
-                    if (key.equals(layout.offset())) {
-                        translation.leases().forget();
-                    }
-                } else if (watched) {
-                    events.add(new KeyEvent(event, translation));
-                }
             }
-            hasEvents = true;
-            advance(
-                    change,
-                    batch.revision(),
-                    watched
-                            ? () -> recent.append(events, batch.revision())
-                            : () -> recent.skipTo(batch.revision()));
+            advance(change, batch.revision());
         }
 
         @Override
         public void onProgress(long reached) {
-            if (store.hasReliableProgress()) {
-                advance(KeyAmounts.NONE, reached, () -> recent.append(List.of(), reached));
-            }
+            advance(KeyAmounts.NONE, reached);
         }
 
-        private void advance(KeyAmounts change, long reached, Runnable publish) {
+        private void advance(KeyAmounts change, long reached) {
             synchronized (KeyFeed.this) {
                 if (failure == null) {
                     growth = growth.plus(change);
                     revision = Math.max(revision, reached);
-                    publish.run();
                     KeyFeed.this.notifyAll();
                 }
             }
-        }
-
-        @Override
-        public void onDisconnected(StoreException cause) {
-            connected = false;
-        }
-
-        @Override
-        public void onResumed() {
-            connected = true;
         }
 
         @Override
@@ -354,11 +226,7 @@ public final class KeyFeed implements AutoCloseable {
                 if (failure != null) {
                     return;
                 }
-                LOG.debug(
-                        "The watch of {} has ended",
-                        translation.layout().space().toStringUtf8(),
-                        error);
-                wentBack |= error.is(ErrorReason.FUTURE_REVISION);
+                LOG.debug("The watch of {} has ended", layout.space().toStringUtf8(), error);
                 // Whatever has ended the feed, the write that waits for it has not been sent.
                 failure =
                         new StoreException(

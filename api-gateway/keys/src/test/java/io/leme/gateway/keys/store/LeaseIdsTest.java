@@ -2,6 +2,7 @@ package io.leme.gateway.keys.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.common.space.LeaseRotation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,12 +20,13 @@ class LeaseIdsTest {
                         Long.MAX_VALUE - offset,
                         Long.MAX_VALUE);
 
-        assertThat(ordered.stream().map(id -> LeaseIds.rotate(id, offset)).toList()).isSorted();
+        assertThat(ordered.stream().map(id -> LeaseRotation.rotate(id, offset)).toList())
+                .isSorted();
         assertThat(Stream.concat(ordered.stream(), extreme.stream()))
                 .allSatisfy(id -> {
-                    long stored = LeaseIds.rotate(id, offset);
+                    long stored = LeaseRotation.rotate(id, offset);
                     assertThat(Long.signum(stored)).isEqualTo(Long.signum(id));
-                    assertThat(LeaseIds.rotate(stored, -offset)).isEqualTo(id);
+                    assertThat(LeaseRotation.rotate(stored, -offset)).isEqualTo(id);
                 });
     }
 }

@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import io.leme.common.space.LeaseRotation;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ class SpaceLayoutTest {
                         "/kv/registry/u-1/fence",
                         "/kv/registry/u-1/owner",
                         "leme /kv/registry/u-1/");
-        assertThat(LeaseIds.rotate(7, 100)).isEqualTo(107);
+        assertThat(LeaseRotation.rotate(7, 100)).isEqualTo(107);
     }
 
     @Test

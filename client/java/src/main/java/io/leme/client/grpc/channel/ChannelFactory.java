@@ -55,7 +55,8 @@ final class ChannelFactory implements AutoCloseable {
     private enum Lane {
         REQUESTS,
         RANGES,
-        WATCHES
+        WATCHES,
+        RELAYS
     }
 
     /// @throws IllegalArgumentException if TLS files can't be read
@@ -94,7 +95,8 @@ final class ChannelFactory implements AutoCloseable {
                 : new EndpointChannel.Lanes(
                         Stream.generate(next).limit(requestConnections).toList(),
                         channel(endpoint, calls, Lane.RANGES),
-                        channel(endpoint, calls, Lane.WATCHES));
+                        channel(endpoint, calls, Lane.WATCHES),
+                        channel(endpoint, calls, Lane.RELAYS));
     }
 
     /// Does not limit the size of responses, as etcd's own client: the limit of the request bounds
@@ -169,6 +171,9 @@ final class ChannelFactory implements AutoCloseable {
         }
         if (lane == Lane.RANGES) {
             builder.idleTimeout(RANGES_IDLE_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        }
+        if (lane == Lane.RELAYS) {
+            builder.flowControlWindow(EndpointChannel.RELAY_WINDOW_BYTES);
         }
         return lane == Lane.REQUESTS
                 ? builder

@@ -15,6 +15,10 @@ import java.util.stream.Stream;
 
 /// The channels to one endpoint. Each connects when it is first used.
 public final class EndpointChannel {
+    /// The most that a stream of [#relayChannel] buffers while it is not read. gRPC's own window
+    /// grows to megabytes.
+    public static final int RELAY_WINDOW_BYTES = 256 * 1024;
+
     private final int index;
     private final Endpoint endpoint;
     private final boolean plaintext;
@@ -26,13 +30,17 @@ public final class EndpointChannel {
     private volatile boolean avoided;
 
     /// The channels for each kind of traffic, which may all be the same.
-    record Lanes(List<ManagedChannel> requests, ManagedChannel ranges, ManagedChannel watches) {
+    record Lanes(
+            List<ManagedChannel> requests,
+            ManagedChannel ranges,
+            ManagedChannel watches,
+            ManagedChannel relays) {
         static Lanes shared(ManagedChannel only) {
-            return new Lanes(List.of(only), only, only);
+            return new Lanes(List.of(only), only, only, only);
         }
 
         Stream<ManagedChannel> all() {
-            return Stream.concat(requests.stream(), Stream.of(ranges, watches)).distinct();
+            return Stream.concat(requests.stream(), Stream.of(ranges, watches, relays)).distinct();
         }
     }
 
@@ -72,6 +80,11 @@ public final class EndpointChannel {
 
     public ManagedChannel watchChannel() {
         return lanes.watches();
+    }
+
+    /// For many watch streams, each of which is read only as fast as a client of the caller reads.
+    public ManagedChannel relayChannel() {
+        return lanes.relays();
     }
 
     /// Falls back on the main channel, because a member may refuse further connections.
@@ -116,7 +129,7 @@ public final class EndpointChannel {
 
     /// False if the last attempt to connect failed.
     boolean looksReachable() {
-        return !hasFailed(channel()) && !hasFailed(lanes.watches());
+        return !hasFailed(channel()) && !hasFailed(lanes.watches()) && !hasFailed(lanes.relays());
     }
 
     private static boolean hasFailed(ManagedChannel channel) {

@@ -39,6 +39,10 @@ public final class GrpcWatches implements Watches, AutoCloseable {
         this.shared = new WatchStream(context, kv, lastId::incrementAndGet, () -> {});
     }
 
+    public ClientContext context() {
+        return context;
+    }
+
     @Override
     public Watcher watch(WatchRequest request, WatchListener listener) {
         WatchSession session = newSession(request, listener, context.executorFor(listener));

@@ -2,7 +2,6 @@ package io.leme.store.rpc.kv;
 
 import com.google.protobuf.MessageLite;
 import io.grpc.KnownLength;
-import io.leme.store.watch.WatchMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -15,7 +14,6 @@ public final class ResponseSizes {
         try {
             return switch (response) {
                 case BufferedRangeResponse piece -> piece.keys().bytes();
-                case WatchMessage.Events events -> events.batch().bytes();
                 case KnownLength encoded -> encoded.available();
                 case MessageLite message -> message.getSerializedSize();
                 default -> 0;

@@ -8,38 +8,55 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.WatchMessage;
+import java.io.InputStream;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /// Sends watch messages through gRPC one at a time, for in-process calls. Each message copies its
 /// events to the heap, so a large one first reserves that heap in [ResponseMemory]. The reservation
-/// ends when the client asks for more, or has had time to take the message.
+/// ends when the client asks for more, or has had time to take the message. A gateway accounts for
+/// the messages of a key space itself, so that stalled tenants hold up nobody here.
 final class GrpcWatchWriter implements WatchWriter {
     private static final int EVENT_BYTES = 200;
     private static final long HANDOVER_MILLIS = 1000;
 
-    private final ServerCall<?, WatchMessage> call;
+    private final ServerCall<?, InputStream> call;
+    private final WatchResponseMarshaller frames;
+    private final boolean holdsHeap;
     private final ResponseMemory memory;
     private final ScheduledExecutorService timers;
     private Runnable retry = () -> {};
     private Runnable broken = () -> {};
     private volatile ResponseMemory.HeapHold unread = () -> {};
     private volatile boolean lacksHeap;
-    private boolean headersSent;
+
+    /// Whether the hub waits for the client. gRPC reports readiness after each message, and passing
+    /// that on would wake the hub's thread each time.
+    private volatile boolean awaited;
+
+    private Runnable ready = () -> {};
+    private @Nullable Metadata unsentHeaders;
     private boolean refused;
 
     GrpcWatchWriter(
-            ServerCall<?, WatchMessage> call,
+            ServerCall<?, InputStream> call,
+            WatchResponseMarshaller frames,
+            boolean holdsHeap,
             ResponseMemory memory,
             ScheduledExecutorService timers) {
         this.call = call;
+        this.frames = frames;
+        this.holdsHeap = holdsHeap;
         this.memory = memory;
         this.timers = timers;
     }
 
     /// gRPC notifies the call's listener itself when the client is ready and when the call ends.
     @Override
-    public void start(Runnable ready, Runnable broken) {
+    public void start(Metadata headers, Runnable ready, Runnable broken) {
+        this.unsentHeaders = headers;
+        this.ready = ready;
         this.broken = broken;
         retry =
                 () -> {
@@ -51,6 +68,11 @@ final class GrpcWatchWriter implements WatchWriter {
 
     @Override
     public boolean isReady() {
+        if (call.isReady()) {
+            return !lacksHeap;
+        }
+        awaited = true;
+        // The client may have become ready before that was noted.
         return !lacksHeap && call.isReady();
     }
 
@@ -68,8 +90,8 @@ final class GrpcWatchWriter implements WatchWriter {
         return true;
     }
 
-    private static long heapBytes(EventBatch events) {
-        return events.bytes() + (long) EVENT_BYTES * events.fields().size();
+    private long heapBytes(EventBatch events) {
+        return holdsHeap ? events.bytes() + (long) EVENT_BYTES * events.fields().size() : 0;
     }
 
     @Override
@@ -77,9 +99,9 @@ final class GrpcWatchWriter implements WatchWriter {
         if (refused) {
             return;
         }
-        if (!headersSent) {
-            headersSent = true;
-            call.sendHeaders(new Metadata());
+        if (unsentHeaders != null) {
+            call.sendHeaders(unsentHeaders);
+            unsentHeaders = null;
         }
         long bytes = message instanceof WatchMessage.Events events ? heapBytes(events.batch()) : 0;
         boolean large = bytes >= BytePool.SMALL_BYTES;
@@ -88,20 +110,24 @@ final class GrpcWatchWriter implements WatchWriter {
             var _ = timers.schedule(unread::close, HANDOVER_MILLIS, TimeUnit.MILLISECONDS);
         }
         try {
-            call.sendMessage(message);
+            call.sendMessage(frames.stream(message));
         } catch (StoreErrorException noBuffer) {
             // A call of the port that was delayed is served here too.
             refused = true;
             broken.run();
         }
         if (large && call.isReady()) {
-            taken();
+            unread.close();
         }
     }
 
     @Override
-    public void taken() {
+    public void onReady() {
         unread.close();
+        if (awaited) {
+            awaited = false;
+            ready.run();
+        }
     }
 
     @Override

@@ -10,16 +10,13 @@ import java.util.List;
 
 /// Sends the watch messages of one round together, directly into the HTTP/2 stream of the call.
 final class Http2WatchWriter implements WatchWriter {
-    private final ServerCall<?, WatchMessage> call;
+    private final ServerCall<?, ?> call;
     private final MessageStream stream;
     private final WatchResponseMarshaller frames;
     private List<WatchMessage> unsent = new ArrayList<>();
     private int unsentBytes;
 
-    Http2WatchWriter(
-            ServerCall<?, WatchMessage> call,
-            MessageStream stream,
-            WatchResponseMarshaller frames) {
+    Http2WatchWriter(ServerCall<?, ?> call, MessageStream stream, WatchResponseMarshaller frames) {
         this.call = call;
         this.stream = stream;
         this.frames = frames;
@@ -28,10 +25,10 @@ final class Http2WatchWriter implements WatchWriter {
     /// Has to be called on the event loop: gRPC then sends the headers before anything that the
     /// loop is given later.
     @Override
-    public void start(Runnable ready, Runnable broken) {
+    public void start(Metadata headers, Runnable ready, Runnable broken) {
         stream.setReadyThreshold(READY_BYTES, ready);
         stream.setFailureHandler(broken);
-        call.sendHeaders(new Metadata());
+        call.sendHeaders(headers);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.watch;
 
+import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.leme.store.auth.AuthState;
@@ -29,6 +30,7 @@ import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchCreateRequest.FilterType;
 import io.leme.wire.rpc.WatchRequest;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +50,8 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     private static final Status BROKEN =
             Status.UNAVAILABLE.withDescription("etcdserver: watch ended");
 
-    private final ServerCall<WatchRequest, WatchMessage> call;
+    private final ServerCall<?, ?> call;
+    private final Optional<RelayedSpace> relayed;
     private final WatchWriter writer;
     private final HubWatchStream stream;
     private final CallerAuthenticator callers;
@@ -62,7 +65,8 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     private volatile @Nullable Caller admitted;
 
     ServerWatchStream(
-            ServerCall<WatchRequest, WatchMessage> call,
+            ServerCall<?, ?> call,
+            Optional<RelayedSpace> relayed,
             WatchWriter writer,
             WatchHub hub,
             CallerAuthenticator callers,
@@ -71,13 +75,17 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
             Supplier<Staleness> staleness) {
         this.staleness = staleness;
         this.call = call;
+        this.relayed = relayed;
         this.writer = writer;
         this.callers = callers;
         this.traffic = traffic;
         this.stream = hub.open(this);
-        this.progressTimer = timer.start(this::tick);
+        this.progressTimer = timer.start(this::tick, relayed.isPresent());
         this.requiresLeader = RequireLeaderInterceptor.appliesToCurrentCall();
-        writer.start(stream::ready, () -> end(BROKEN));
+        writer.start(
+                relayed.map(RelayedSpace::confirmation).orElseGet(Metadata::new),
+                stream::ready,
+                () -> end(BROKEN));
         call.request(REQUESTS_AHEAD);
     }
 
@@ -88,7 +96,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
             return;
         }
         switch (request.getRequestUnionCase()) {
-            case CREATE_REQUEST -> create(watchRequest(request.getCreateRequest()));
+            case CREATE_REQUEST -> create(request.getCreateRequest());
             case CANCEL_REQUEST -> stream.cancel(request.getCancelRequest().getWatchId());
             case PROGRESS_REQUEST -> {
                 if (now == Staleness.CURRENT) {
@@ -149,8 +157,12 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     }
 
     /// The refusal has the format in which Go prints a gRPC error.
-    private void create(WatcherSpec request) {
+    private void create(WatchCreateRequest wire) {
         try {
+            WatcherSpec request =
+                    relayed.isPresent()
+                            ? relayed.get().confine(watchRequest(wire), wire)
+                            : watchRequest(wire);
             admit(CallerCredentials.caller(callers)).requireRead(request.selection().range());
             stream.create(request);
         } catch (StoreErrorException refused) {
@@ -164,8 +176,7 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
 
     @Override
     public void onReady() {
-        writer.taken();
-        stream.ready();
+        writer.onReady();
     }
 
     @Override
@@ -199,12 +210,16 @@ final class ServerWatchStream extends ServerCall.Listener<WatchRequest>
     }
 
     @Override
-    public boolean isQuick() {
-        return writer instanceof Http2WatchWriter;
+    public long maxBatchBytes() {
+        return relayed.map(RelayedSpace::maxResponseBytes).orElse(Long.MAX_VALUE);
     }
 
     @Override
     public Object connection() {
+        if (relayed.isPresent()) {
+            // All tenants of a gateway share its connection.
+            return relayed.get().space();
+        }
         // Addresses do not tell connections apart that come through a Unix socket or as JSON.
         return Objects.<Object>requireNonNullElse(ConnectionShare.find(call), call);
     }

@@ -1,25 +1,28 @@
 package io.leme.store.rpc.watch;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
-import io.grpc.MethodDescriptor;
+import io.grpc.KnownLength;
 import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.CountingOutput;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
-import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.http2.MessageStream;
 import io.leme.store.watch.EventField;
 import io.leme.store.watch.WatchMessage;
 import io.leme.wire.rpc.ResponseHeader;
-import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchResponse;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Encodes watch messages as WatchResponses.
-final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<WatchMessage> {
+final class WatchResponseMarshaller {
     private static final int HEADER =
             WatchResponse.HEADER_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     private static final int WATCH_ID =
@@ -28,31 +31,34 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
             WatchResponse.FRAGMENT_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT;
     private static final int MAX_OTHER_BYTES = 16;
 
-    private final ResponseHeaderFactory headers;
+    private final LongFunction<ResponseHeader> headers;
+    private final LongSupplier term;
 
     /// The header of the last events, which are usually sent to many watchers in a row.
     private volatile EncodedHeader last = new EncodedHeader(-1, -1, Bytes.EMPTY);
 
     private record EncodedHeader(long revision, long term, Bytes field) {}
 
-    WatchResponseMarshaller(ResponseHeaderFactory headers) {
+    /// @param headers gives the header of a revision, which changes only with `term`
+    WatchResponseMarshaller(LongFunction<ResponseHeader> headers, LongSupplier term) {
         this.headers = headers;
+        this.term = term;
     }
 
-    /// gRPC's in-process transport hands the response to its client without encoding it.
-    @Override
-    public InputStream stream(WatchMessage message) {
-        return WatchGrpc.getWatchMethod().streamResponse(response(message));
+    /// Encodes the message when it is read, which a client in this process does on its own thread.
+    InputStream stream(WatchMessage message) {
+        return new Encoding(message, header(message.revision()));
     }
 
     /// The approximate number of bytes that [#write] adds: a new term in the header may change it.
     int length(WatchMessage message) {
-        return message instanceof WatchMessage.Events events
-                ? header(events.revision()).length() + lengthWithoutHeader(events)
-                : response(message).getSerializedSize();
+        return header(message.revision()).length() + lengthWithoutHeader(message);
     }
 
-    private static int lengthWithoutHeader(WatchMessage.Events events) {
+    private static int lengthWithoutHeader(WatchMessage message) {
+        if (!(message instanceof WatchMessage.Events events)) {
+            return withoutEvents(message).getSerializedSize();
+        }
         long id = events.watchId();
         int idBytes = id == 0 ? 0 : 1 + CountingOutput.varintSize(id);
         return idBytes + (events.moreOfRevision() ? 2 : 0) + events.batch().bytes();
@@ -60,15 +66,17 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
 
     /// Appends the message to `stream`. Has to be called on its event loop.
     void write(WatchMessage message, MessageStream stream) {
+        Bytes header = header(message.revision());
+        write(header, message, stream.message(header.length() + lengthWithoutHeader(message)));
+    }
+
+    private static void write(Bytes header, WatchMessage message, ByteBuf target) {
+        target.writeBytes(header.unsafeArray());
         if (!(message instanceof WatchMessage.Events events)) {
-            byte[] whole = response(message).toByteArray();
-            stream.message(whole.length).writeBytes(whole);
+            target.writeBytes(withoutEvents(message).toByteArray());
             return;
         }
-        Bytes header = header(events.revision());
         long id = events.watchId();
-        ByteBuf target = stream.message(header.length() + lengthWithoutHeader(events));
-        target.writeBytes(header.unsafeArray());
         if (id != 0) {
             target.writeByte(WATCH_ID);
             writeVarint(target, id);
@@ -104,8 +112,8 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
 
     private Bytes header(long revision) {
         EncodedHeader known = last;
-        if (known.revision != revision || known.term != headers.term()) {
-            known = encode(headers.at(revision));
+        if (known.revision != revision || known.term != term.getAsLong()) {
+            known = encode(headers.apply(revision));
             last = known;
         }
         return known.field;
@@ -118,11 +126,8 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
         return new EncodedHeader(header.getRevision(), header.getRaftTerm(), field.toBytes());
     }
 
-    private WatchResponse response(WatchMessage message) {
-        WatchResponse.Builder head =
-                WatchResponse.newBuilder()
-                        .setHeader(headers.at(message.revision()))
-                        .setWatchId(message.watchId());
+    private static WatchResponse withoutEvents(WatchMessage message) {
+        WatchResponse.Builder head = WatchResponse.newBuilder().setWatchId(message.watchId());
         switch (message) {
             case WatchMessage.Created created -> head.setCreated(true);
             case WatchMessage.Refused refused ->
@@ -130,30 +135,51 @@ final class WatchResponseMarshaller implements MethodDescriptor.Marshaller<Watch
             case WatchMessage.Canceled canceled -> head.setCanceled(true);
             case WatchMessage.Compacted compacted ->
                     head.setCanceled(true).setCompactRevision(compacted.compactRevision());
-            case WatchMessage.Progress progress -> {}
-            case WatchMessage.Events events -> {
-                head.setFragment(events.moreOfRevision());
-                events.batch().fields().forEach(field -> add(field, head));
-            }
+            case WatchMessage.Progress _, WatchMessage.Events _ -> {}
         }
         return head.build();
     }
 
-    static void add(EventField field, WatchResponse.Builder response) {
-        Event event = field.event();
-        if (event != null) {
-            response.addEvents(ProtobufEventEncoder.message(event, true));
-            return;
-        }
-        try {
-            response.mergeFrom(field.bytes());
-        } catch (InvalidProtocolBufferException impossible) {
-            throw new IllegalStateException("the hub has encoded this event", impossible);
-        }
-    }
+    /// A reader that takes the whole message at once gets it without a further copy.
+    private static final class Encoding extends InputStream implements KnownLength {
+        private final WatchMessage message;
+        private final Bytes header;
+        private final int length;
+        private @Nullable InputStream rest;
 
-    @Override
-    public WatchMessage parse(InputStream stream) {
-        throw new UnsupportedOperationException("the server only writes watch messages");
+        Encoding(WatchMessage message, Bytes header) {
+            this.message = message;
+            this.header = header;
+            this.length = header.length() + lengthWithoutHeader(message);
+        }
+
+        @Override
+        public int available() throws IOException {
+            return rest == null ? length : rest.available();
+        }
+
+        @Override
+        public int read() throws IOException {
+            return rest().read();
+        }
+
+        @Override
+        public int read(byte[] target, int offset, int most) throws IOException {
+            if (rest != null || most < length) {
+                return rest().read(target, offset, most);
+            }
+            rest = InputStream.nullInputStream();
+            write(header, message, Unpooled.wrappedBuffer(target, offset, length).clear());
+            return length;
+        }
+
+        private InputStream rest() {
+            if (rest == null) {
+                byte[] whole = new byte[length];
+                write(header, message, Unpooled.wrappedBuffer(whole).clear());
+                rest = new ByteArrayInputStream(whole);
+            }
+            return rest;
+        }
     }
 }

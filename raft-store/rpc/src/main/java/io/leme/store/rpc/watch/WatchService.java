@@ -15,11 +15,12 @@ import io.leme.store.rpc.limit.ResponseMemory;
 import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.watch.WatchHub;
-import io.leme.store.watch.WatchMessage;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +41,12 @@ public final class WatchService implements BindableService {
     /// that were opened together are not woken together.
     public record ProgressTimer(
             Duration interval, RandomGenerator random, ScheduledExecutorService timers) {
-        ScheduledFuture<?> start(Runnable tick) {
-            long millis = interval.toMillis();
+        /// Tenants may read only the last minutes of the history, so they need progress sooner.
+        private static final long MAX_RELAYED_MILLIS = 60_000;
+
+        ScheduledFuture<?> start(Runnable tick, boolean relayed) {
+            long millis =
+                    Math.min(interval.toMillis(), relayed ? MAX_RELAYED_MILLIS : Long.MAX_VALUE);
             long period = millis + random.nextLong(millis / 10 + 1);
             return timers.scheduleAtFixedRate(tick, period, period, TimeUnit.MILLISECONDS);
         }
@@ -57,7 +62,7 @@ public final class WatchService implements BindableService {
             ResponseMemory memory) {
         this.hub = hub;
         this.callers = callers;
-        this.frames = new WatchResponseMarshaller(headers);
+        this.frames = new WatchResponseMarshaller(headers::at, headers::term);
         this.streams = streams;
         this.timer = timer;
         this.meter = meter;
@@ -67,8 +72,8 @@ public final class WatchService implements BindableService {
     @Override
     public ServerServiceDefinition bindService() {
         var generated = WatchGrpc.getWatchMethod();
-        MethodDescriptor<WatchRequest, WatchMessage> method =
-                generated.toBuilder(generated.getRequestMarshaller(), frames)
+        MethodDescriptor<WatchRequest, InputStream> method =
+                generated.toBuilder(generated.getRequestMarshaller(), new Encoded())
                         .setSchemaDescriptor(generated.getSchemaDescriptor())
                         .build();
         return ServiceDefinitions.of(
@@ -77,16 +82,33 @@ public final class WatchService implements BindableService {
     }
 
     private ServerCall.Listener<WatchRequest> open(
-            ServerCall<WatchRequest, WatchMessage> call, Metadata metadata) {
+            ServerCall<WatchRequest, InputStream> call, Metadata metadata) {
+        Optional<RelayedSpace> relayed = RelayedSpace.of(metadata, hub);
+        WatchResponseMarshaller own = relayed.map(RelayedSpace::frames).orElse(frames);
         WatchWriter writer =
                 MessageStreamInterceptor.current()
-                        .<WatchWriter>map(stream -> new Http2WatchWriter(call, stream, frames))
-                        .orElseGet(() -> new GrpcWatchWriter(call, memory, timer.timers()));
+                        .<WatchWriter>map(stream -> new Http2WatchWriter(call, stream, own))
+                        .orElseGet(() ->
+                                new GrpcWatchWriter(
+                                        call, own, relayed.isEmpty(), memory, timer.timers()));
         var traffic = new WatchTraffic(meter, new CallOrigin(call, metadata, callers));
         ServerWatchStream opened =
                 new ServerWatchStream(
-                        call, writer, hub, callers, timer, traffic, streams::staleness);
+                        call, relayed, writer, hub, callers, timer, traffic, streams::staleness);
         streams.add(opened);
         return opened;
+    }
+
+    /// Each stream encodes its responses itself, because their headers may be a gateway's.
+    private static final class Encoded implements MethodDescriptor.Marshaller<InputStream> {
+        @Override
+        public InputStream stream(InputStream response) {
+            return response;
+        }
+
+        @Override
+        public InputStream parse(InputStream response) {
+            return response;
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.watch;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.WatchMessage;
@@ -13,7 +14,7 @@ interface WatchWriter {
 
     /// @param ready called on any thread when [#isReady] has become true again
     /// @param broken called when a message could not be sent; no later message is sent then
-    void start(Runnable ready, Runnable broken);
+    void start(Metadata headers, Runnable ready, Runnable broken);
 
     boolean isReady();
 
@@ -25,7 +26,7 @@ interface WatchWriter {
     void send(WatchMessage message);
 
     /// Called on any thread when gRPC reports that the client is ready.
-    default void taken() {}
+    default void onReady() {}
 
     /// Called when no more messages follow for now.
     void flush();

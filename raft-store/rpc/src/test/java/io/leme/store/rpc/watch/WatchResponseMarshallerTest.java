@@ -2,18 +2,19 @@ package io.leme.store.rpc.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
 import io.leme.store.rpc.convert.ProtobufEventEncoder;
-import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.watch.EncodedEvent;
 import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.EventField;
 import io.leme.store.watch.RevisionBatcher;
-import io.leme.wire.rpc.PutRequest;
+import io.leme.store.watch.WatchMessage;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchResponse;
+import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -23,26 +24,17 @@ class WatchResponseMarshallerTest {
     private static final Bytes LARGE = Bytes.utf8("x".repeat(5000));
 
     @Test
-    void aClientInThisProcessGetsALargeValueWithoutACopy() {
-        WatchResponse response = inProcess(batch(false));
-
-        var put = PutRequest.newBuilder().setValue(response.getEvents(1).getKv().getValue());
-        assertThat(RequestConverter.put(put.build()).value().unsafeArray())
-                .isSameAs(LARGE.unsafeArray());
-    }
-
-    @Test
-    void eventsAreTheSameInThisProcessAndOnAConnection() throws InvalidProtocolBufferException {
+    void eventsAreTheSameInThisProcessAndOnAConnection() throws IOException {
         for (boolean withPrevious : new boolean[] {false, true}) {
             EventBatch batch = batch(withPrevious);
-            WatchResponse beforeEncoding = inProcess(batch);
+            WatchResponse whole = inProcess(batch, Integer.MAX_VALUE);
             WatchResponse.Builder sent = WatchResponse.newBuilder();
             for (byte[] event : batch.fields().stream().map(EventField::bytes).toList()) {
                 sent.mergeFrom(event);
             }
 
-            assertThat(sent.build()).isEqualTo(beforeEncoding).isEqualTo(inProcess(batch));
-            assertThat(batch.bytes()).isEqualTo(beforeEncoding.getSerializedSize());
+            assertThat(sent.build()).isEqualTo(whole).isEqualTo(inProcess(batch, 100));
+            assertThat(batch.bytes()).isEqualTo(whole.getSerializedSize());
             assertThat(sent.getEventsList())
                     .hasSize(2)
                     .allMatch(each -> each.hasPrevKv() == withPrevious);
@@ -82,10 +74,16 @@ class WatchResponseMarshallerTest {
         }
     }
 
-    private static WatchResponse inProcess(EventBatch batch) {
-        WatchResponse.Builder response = WatchResponse.newBuilder();
-        batch.fields().forEach(field -> WatchResponseMarshaller.add(field, response));
-        return response.build();
+    /// @param step the most bytes that the client reads at once
+    private static WatchResponse inProcess(EventBatch batch, int step) throws IOException {
+        var frames = new WatchResponseMarshaller(_ -> ResponseHeader.getDefaultInstance(), () -> 0);
+        InputStream message = frames.stream(new WatchMessage.Events(0, 4, batch, false));
+        byte[] bytes = new byte[message.available()];
+        for (int at = 0; at < bytes.length; ) {
+            at += message.read(bytes, at, Math.min(step, bytes.length - at));
+        }
+        assertThat(message.read()).isNegative();
+        return WatchResponse.parseFrom(bytes).toBuilder().clearHeader().build();
     }
 
     /// A small value, and a large one that replaces it.

@@ -1,0 +1,91 @@
+package io.leme.store.rpc.watch;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Metadata;
+import io.leme.store.error.StoreError;
+import io.leme.store.error.StoreErrorException;
+import io.leme.store.rpc.convert.RequestConverter;
+import io.leme.store.watch.EventSelection;
+import io.leme.store.watch.WatchHub;
+import io.leme.store.watch.WatchedSpace;
+import io.leme.store.watch.WatcherSpec;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.space.Space;
+import io.leme.wire.space.SpaceStream;
+import io.leme.wire.space.SpaceWatcher;
+import java.util.Optional;
+
+/// The key space of a watch stream whose responses a gateway passes on to a tenant.
+record RelayedSpace(WatchedSpace space, SpaceStream stream) {
+    private static final Metadata.Key<byte[]> SPACE =
+            Metadata.Key.of("leme-space-bin", Metadata.BINARY_BYTE_MARSHALLER);
+    private static final Metadata.Key<String> CONFIRMATION =
+            Metadata.Key.of("leme-space", Metadata.ASCII_STRING_MARSHALLER);
+
+    /// Empty also for a malformed header, which then is not confirmed.
+    static Optional<RelayedSpace> of(Metadata request, WatchHub hub) {
+        byte[] header = request.get(SPACE);
+        try {
+            return Optional.ofNullable(header == null ? null : Space.parseFrom(header))
+                    .filter(each -> each.hasStream() && each.getPrefix().isValidUtf8())
+                    .map(each ->
+                            new RelayedSpace(
+                                    hub.space(RequestConverter.bytes(each.getPrefix())),
+                                    each.getStream()));
+        } catch (InvalidProtocolBufferException _) {
+            return Optional.empty();
+        }
+    }
+
+    /// The headers of the response. Release 0.6 and etcd ignore the space, and send none.
+    Metadata confirmation() {
+        var headers = new Metadata();
+        headers.put(CONFIRMATION, "true");
+        return headers;
+    }
+
+    long maxResponseBytes() {
+        return stream.getMaxResponseBytes();
+    }
+
+    WatchResponseMarshaller frames() {
+        var header =
+                ResponseHeader.newBuilder()
+                        .setClusterId(stream.getClusterId())
+                        .setMemberId(stream.getMemberId())
+                        .setRaftTerm(1)
+                        .build();
+        return new WatchResponseMarshaller(
+                revision -> header.toBuilder().setRevision(revision).build(), header::getRaftTerm);
+    }
+
+    /// The watcher in this space, with the bounds that the gateway has added to its request.
+    ///
+    /// @throws StoreErrorException if it asks for other keys
+    WatcherSpec confine(WatcherSpec watcher, WatchCreateRequest request) {
+        EventSelection stored = watcher.selection();
+        if (!space.covers(stored.range())) {
+            throw new StoreErrorException(StoreError.PERMISSION_DENIED_ERROR);
+        }
+        SpaceWatcher bounds;
+        try {
+            bounds = SpaceWatcher.parseFrom(request.getUnknownFields().toByteString());
+        } catch (InvalidProtocolBufferException _) {
+            throw new StoreErrorException(StoreError.PERMISSION_DENIED_ERROR);
+        }
+        return new WatcherSpec(
+                watcher.id(),
+                new EventSelection(
+                        stored.range(),
+                        stored.withoutPuts(),
+                        stored.withoutDeletes(),
+                        stored.withPrevious(),
+                        space),
+                watcher.startRevision(),
+                watcher.progressNotify(),
+                watcher.fragment(),
+                bounds.getFirstRevision(),
+                bounds.getFirstShownRevision());
+    }
+}

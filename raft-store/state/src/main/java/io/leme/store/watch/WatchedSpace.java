@@ -1,0 +1,91 @@
+package io.leme.store.watch;
+
+import io.leme.common.space.LeaseRotation;
+import io.leme.store.base.Bytes;
+import io.leme.store.base.KeyInterval;
+import io.leme.store.command.Range;
+import io.leme.store.command.VersionedKeyValue;
+import io.leme.store.mvcc.ReadView;
+import io.leme.store.mvcc.ReadViewSource;
+import io.leme.store.mvcc.revision.Event;
+import java.util.Arrays;
+import java.util.List;
+
+/// A key space as its watchers see it: keys without its prefix, and lease IDs without its offset.
+/// Spaces with the same prefix are equal, so that their watchers share encoded events.
+///
+/// Threads: any.
+public final class WatchedSpace {
+    private final ReadViewSource views;
+    private final KeyInterval keys;
+    private final Bytes offsetKey;
+    private volatile Offset offset = new Offset(-1, 0);
+
+    /// The offset is written before the first lease, so it holds for all events up to `readAt`.
+    ///
+    /// @param value negative if there is none
+    private record Offset(long value, long readAt) {}
+
+    WatchedSpace(Bytes prefix, ReadViewSource views) {
+        this.views = views;
+        this.keys = KeyInterval.ofPrefix(Bytes.utf8(prefix.toUtf8() + "k/"));
+        this.offsetKey = Bytes.utf8(prefix.toUtf8() + "offset");
+    }
+
+    /// Whether a range has only keys of applications in this space.
+    public boolean covers(KeyInterval range) {
+        return keys.contains(range.from())
+                && !range.isOpenEnded()
+                && range.end().compareTo(keys.end()) <= 0;
+    }
+
+    Event local(Event stored) {
+        long revision = stored.kv().modRevision();
+        return new Event(
+                stored.kind(),
+                local(stored.kv(), revision),
+                stored.previous().map(kv -> local(kv, revision)));
+    }
+
+    private VersionedKeyValue local(VersionedKeyValue kv, long revision) {
+        byte[] key = kv.key().unsafeArray();
+        return new VersionedKeyValue(
+                Bytes.wrap(Arrays.copyOfRange(key, keys.from().length(), key.length)),
+                kv.value(),
+                kv.createRevision(),
+                kv.modRevision(),
+                kv.version(),
+                kv.lease() == 0 ? 0 : localLease(kv.lease(), revision));
+    }
+
+    /// A space that is being removed may have lost its offset. A stored ID would reveal it.
+    private long localLease(long stored, long revision) {
+        Offset known = offset;
+        if (known.readAt < revision) {
+            known = readOffset();
+            offset = known;
+        }
+        return known.value < 0 ? 0 : LeaseRotation.rotate(stored, -known.value);
+    }
+
+    private Offset readOffset() {
+        try (ReadView view = views.open()) {
+            List<VersionedKeyValue> kvs = view.range(Range.of(KeyInterval.single(offsetKey))).kvs();
+            return new Offset(
+                    kvs.isEmpty() ? -1 : Long.parseLong(kvs.getFirst().value().toUtf8()),
+                    view.revision());
+        } catch (NumberFormatException overwritten) {
+            return new Offset(-1, 0);
+        }
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof WatchedSpace space && offsetKey.equals(space.offsetKey);
+    }
+
+    @Override
+    public int hashCode() {
+        return offsetKey.hashCode();
+    }
+}
