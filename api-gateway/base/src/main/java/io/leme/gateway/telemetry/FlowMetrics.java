@@ -17,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -86,29 +85,22 @@ public final class FlowMetrics {
             this.tags = tags;
         }
 
-        /// Counts a request as queued while it waits.
-        public <T> T queued(Supplier<T> wait) {
+        public void countQueued(int change) {
             var _ = meters();
-            queued.incrementAndGet();
-            try {
-                return RequestMeasurement.excluding(wait);
-            } finally {
-                queued.decrementAndGet();
-            }
+            queued.addAndGet(change);
         }
 
-        public <T> T execute(long waitedNanos, Supplier<T> request) {
+        /// A request has got its seat.
+        public void begin(long waitedNanos) {
             Meters own = meters();
             own.dispatched().increment();
             own.waiting().record(waitedNanos, TimeUnit.NANOSECONDS);
             executing.incrementAndGet();
-            long start = nanoTime.getAsLong();
-            try {
-                return request.get();
-            } finally {
-                executing.decrementAndGet();
-                own.execution().record(nanoTime.getAsLong() - start, TimeUnit.NANOSECONDS);
-            }
+        }
+
+        public void end(long executedNanos) {
+            executing.decrementAndGet();
+            meters().execution().record(executedNanos, TimeUnit.NANOSECONDS);
         }
 
         public void reject(String reason, long waitedNanos) {

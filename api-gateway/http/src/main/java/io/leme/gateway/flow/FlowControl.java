@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.authz.Action;
 import io.leme.gateway.kind.rules.StandardFlows;
 import io.leme.gateway.telemetry.FlowMetrics;
+import io.leme.gateway.telemetry.RequestMeasurement;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
@@ -15,6 +16,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -98,35 +101,110 @@ public final class FlowControl implements RequestLimiter {
             User user, Action action, Consumer<Classification> classified, Supplier<T> request) {
         Route route = classify(user, action);
         classified.accept(route.classification());
-        return route.exempt()
-                ? Optional.of(route.meters().execute(0, request))
-                : runSeated(route, route.schema().flow(user, action), action, request);
+        var seated = new CountDownLatch(1);
+        var seat = new Seat(route, route.schema().flow(user, action), seated::countDown);
+        boolean keys = isForKeys(action);
+        Duration longest = keys ? longestWait.multipliedBy(KEY_WAITS) : longestWait;
+        if (!seat.take(keys)
+                || (seated.getCount() > 0
+                        && !RequestMeasurement.excluding(() -> seat.await(seated, longest)))) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(request.get());
+        } finally {
+            seat.release();
+        }
+    }
+
+    @Override
+    public Seats seats(User user, Action action) {
+        Route route = classify(user, action);
+        String flow = route.schema().flow(user, action);
+        boolean keys = isForKeys(action);
+        return seated -> {
+            var seat = new Seat(route, flow, seated);
+            return seat.take(keys) ? Optional.of(seat::release) : Optional.empty();
+        };
     }
 
     /// Requests for keys wait longer and beyond the limits of the queues, because etcd's clients do
     /// not repeat a write that is refused.
-    private <T> Optional<T> runSeated(
-            Route route, String flow, Action action, Supplier<T> request) {
-        long waitedNanos = 0;
-        if (!pool.trySeat(route.level(), flow)) {
-            long start = metrics.nanoTime();
-            boolean keys =
-                    action instanceof Action.OnResource asked && asked.group().equals("kv.leme.io");
-            Duration longest = keys ? longestWait.multipliedBy(KEY_WAITS) : longestWait;
-            long spare = keys ? keyPlaces : 0;
+    private static boolean isForKeys(Action action) {
+        return action instanceof Action.OnResource asked && asked.group().equals("kv.leme.io");
+    }
+
+    /// The seat of one request, or its place in a queue.
+    private final class Seat implements Runnable {
+        private final Route route;
+        private final String flow;
+        private final Runnable seated;
+        private final long arrivedNanos = metrics.nanoTime();
+        private boolean queued;
+        private long seatedNanos = arrivedNanos;
+
+        Seat(Route route, String flow, Runnable seated) {
+            this.route = route;
+            this.flow = flow;
+            this.seated = seated;
+        }
+
+        /// @return false if the request is refused
+        boolean take(boolean maySpare) {
+            if (route.exempt() || pool.trySeat(route.level(), flow)) {
+                run();
+                return true;
+            }
+            queued = true;
+            route.meters().countQueued(1);
             Optional<Rejection> rejection =
-                    route.meters()
-                            .queued(() -> pool.awaitSeat(route.level(), flow, longest, spare));
-            waitedNanos = metrics.nanoTime() - start;
-            if (rejection.isPresent()) {
-                route.meters().reject(rejection.get().label(), waitedNanos);
-                return Optional.empty();
+                    pool.enqueue(route.level(), flow, this, maySpare ? keyPlaces : 0);
+            rejection.ifPresent(this::reject);
+            return rejection.isEmpty();
+        }
+
+        /// Is called when the request has its seat.
+        @Override
+        public void run() {
+            if (queued) {
+                route.meters().countQueued(-1);
+                seatedNanos = metrics.nanoTime();
+            }
+            route.meters().begin(seatedNanos - arrivedNanos);
+            seated.run();
+        }
+
+        boolean await(CountDownLatch granted, Duration longest) {
+            try {
+                return granted.await(longest.toNanos(), TimeUnit.NANOSECONDS)
+                        || !leaveQueue(Rejection.TIME_OUT);
+            } catch (InterruptedException cancelled) {
+                Thread.currentThread().interrupt();
+                return !leaveQueue(Rejection.CANCELLED);
             }
         }
-        try {
-            return Optional.of(route.meters().execute(waitedNanos, request));
-        } finally {
-            pool.release(route.level(), flow);
+
+        void release() {
+            if (!leaveQueue(Rejection.CANCELLED)) {
+                route.meters().end(metrics.nanoTime() - seatedNanos);
+                if (!route.exempt()) {
+                    pool.release(route.level(), flow);
+                }
+            }
+        }
+
+        /// @return false if the request has a seat
+        private boolean leaveQueue(Rejection reason) {
+            boolean left = queued && pool.dequeue(route.level(), flow, this);
+            if (left) {
+                reject(reason);
+            }
+            return left;
+        }
+
+        private void reject(Rejection reason) {
+            route.meters().countQueued(-1);
+            route.meters().reject(reason.label(), metrics.nanoTime() - arrivedNanos);
         }
     }
 

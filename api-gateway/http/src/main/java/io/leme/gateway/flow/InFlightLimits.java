@@ -31,15 +31,10 @@ public final class InFlightLimits implements RequestLimiter {
             Action action,
             Consumer<FlowControl.Classification> classified,
             Supplier<T> request) {
-        String verb =
-                switch (action) {
-                    case Action.OnResource resource -> resource.verb();
-                    case Action.OnPath path -> path.verb();
-                };
-        if (verb.equals("watch")) {
+        if (verb(action).equals("watch")) {
             return Optional.of(request.get());
         }
-        Semaphore seats = verb.equals("get") || verb.equals("list") ? reading : mutating;
+        Semaphore seats = of(action);
         if (!seats.tryAcquire()) {
             return user.groups().contains(User.MASTERS)
                     ? Optional.of(request.get())
@@ -50,5 +45,28 @@ public final class InFlightLimits implements RequestLimiter {
         } finally {
             seats.release();
         }
+    }
+
+    @Override
+    public Seats seats(User user, Action action) {
+        Semaphore seats = of(action);
+        return seated -> {
+            if (!seats.tryAcquire()) {
+                return Optional.empty();
+            }
+            seated.run();
+            return Optional.of(seats::release);
+        };
+    }
+
+    private Semaphore of(Action action) {
+        return verb(action).equals("get") || verb(action).equals("list") ? reading : mutating;
+    }
+
+    private static String verb(Action action) {
+        return switch (action) {
+            case Action.OnResource resource -> resource.verb();
+            case Action.OnPath path -> path.verb();
+        };
     }
 }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
 
 /// The running and the waiting requests of a priority level.
 ///
@@ -23,8 +22,8 @@ final class PriorityLevel {
     private static final int RESERVE_DIVISOR = 8;
 
     private final Map<String, Integer> seatsByFlow = new HashMap<>();
-    private final SequencedMap<String, Deque<CountDownLatch>> queues = new LinkedHashMap<>();
-    private final Set<CountDownLatch> inSparePlaces = new HashSet<>();
+    private final SequencedMap<String, Deque<Runnable>> queues = new LinkedHashMap<>();
+    private final Set<Runnable> inSparePlaces = new HashSet<>();
     private SeatLimits limits;
     private int seats;
     private int queued;
@@ -46,6 +45,10 @@ final class PriorityLevel {
         return Math.max(seats, limits.lower());
     }
 
+    int usedSparePlaces() {
+        return inSparePlaces.size();
+    }
+
     boolean hasQueued() {
         return queued > 0;
     }
@@ -65,11 +68,11 @@ final class PriorityLevel {
         seatsByFlow.computeIfPresent(flow, (_, held) -> held == 1 ? null : held - 1);
     }
 
-    /// @param seated counted down when the request has a seat
+    /// @param seated runs when the request has a seat, and must not block
     /// @param spare places for this request beyond the limits; a flow gets as many as stay free
     /// @return false if the queue is full
-    boolean enqueue(String flow, CountDownLatch seated, long spare) {
-        Deque<CountDownLatch> queue = queues.get(flow);
+    boolean enqueue(String flow, Runnable seated, long spare) {
+        Deque<Runnable> queue = queues.get(flow);
         int own = queue == null ? 0 : queue.size();
         if (queued - inSparePlaces.size() >= limits.queued() || own >= limits.queuedPerFlow()) {
             if (limits.queued() == 0 || own + inSparePlaces.size() >= spare) {
@@ -83,8 +86,8 @@ final class PriorityLevel {
     }
 
     /// @return false if the request has got a seat meanwhile
-    boolean dequeue(String flow, CountDownLatch seated) {
-        Deque<CountDownLatch> queue = queues.get(flow);
+    boolean dequeue(String flow, Runnable seated) {
+        Deque<Runnable> queue = queues.get(flow);
         if (queue == null || !queue.remove(seated)) {
             return false;
         }
@@ -103,9 +106,9 @@ final class PriorityLevel {
             if (!trySeat(flow, limit)) {
                 return;
             }
-            Deque<CountDownLatch> queue = Objects.requireNonNull(queues.remove(flow));
+            Deque<Runnable> queue = Objects.requireNonNull(queues.remove(flow));
             inSparePlaces.remove(queue.element());
-            queue.remove().countDown();
+            queue.remove().run();
             queued--;
             if (!queue.isEmpty()) {
                 queues.putLast(flow, queue);

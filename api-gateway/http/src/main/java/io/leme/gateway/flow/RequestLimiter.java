@@ -17,4 +17,17 @@ public interface RequestLimiter {
             Action action,
             Consumer<FlowControl.Classification> classified,
             Supplier<T> request);
+
+    /// The seats of a user's action under the present configuration, for requests without a thread.
+    Seats seats(User user, Action action);
+
+    /// Threads: any.
+    @FunctionalInterface
+    interface Seats {
+        /// @param seated runs when the request has a seat: before this returns, or later on any
+        ///   thread. It may hold a lock then, and must not block.
+        /// @return frees the seat or leaves the queue, and has to be run once; empty if the request
+        ///   is refused
+        Optional<Runnable> take(Runnable seated);
+    }
 }

@@ -1,11 +1,8 @@
 package io.leme.gateway.flow;
 
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 /// The seats of a gateway, divided among the priority levels.
 ///
@@ -41,33 +38,28 @@ final class SeatPool {
         return level.trySeat(flow, currentLimit(level));
     }
 
-    /// Waits for a seat.
-    ///
-    /// @param spare see [PriorityLevel#enqueue]
-    /// @return empty if the request has a seat
-    Optional<Rejection> awaitSeat(PriorityLevel level, String flow, Duration longest, long spare) {
-        var seated = new CountDownLatch(1);
-        synchronized (this) {
-            if (!level.enqueue(flow, seated, spare)) {
-                return Optional.of(
-                        level.limits().queued() == 0
-                                ? Rejection.CONCURRENCY_LIMIT
-                                : Rejection.QUEUE_FULL);
-            }
-            dispatch(level);
+    /// @param seated runs with the lock held, perhaps before this returns
+    /// @param spare see [PriorityLevel#enqueue]; all levels share these places
+    /// @return empty if the request has a seat, or waits for one
+    synchronized Optional<Rejection> enqueue(
+            PriorityLevel level, String flow, Runnable seated, long spare) {
+        long left = spare;
+        for (PriorityLevel other : levels.values()) {
+            left -= other.equals(level) ? 0 : other.usedSparePlaces();
         }
-        Rejection reason = Rejection.TIME_OUT;
-        try {
-            if (seated.await(longest.toNanos(), TimeUnit.NANOSECONDS)) {
-                return Optional.empty();
-            }
-        } catch (InterruptedException cancelled) {
-            Thread.currentThread().interrupt();
-            reason = Rejection.CANCELLED;
+        if (!level.enqueue(flow, seated, left)) {
+            return Optional.of(
+                    level.limits().queued() == 0
+                            ? Rejection.CONCURRENCY_LIMIT
+                            : Rejection.QUEUE_FULL);
         }
-        synchronized (this) {
-            return level.dequeue(flow, seated) ? Optional.of(reason) : Optional.empty();
-        }
+        dispatch(level);
+        return Optional.empty();
+    }
+
+    /// @return false if the request has got a seat meanwhile
+    synchronized boolean dequeue(PriorityLevel level, String flow, Runnable seated) {
+        return level.dequeue(flow, seated);
     }
 
     synchronized void release(PriorityLevel level, String flow) {

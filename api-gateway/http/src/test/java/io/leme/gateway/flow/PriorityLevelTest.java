@@ -3,7 +3,7 @@ package io.leme.gateway.flow;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,33 +15,33 @@ class PriorityLevelTest {
     void aFreeSeatGoesToTheFlowThatHoldsTheFewest() {
         assertThat(level.trySeat("busy", 2)).isTrue();
         assertThat(level.trySeat("busy", 2)).isTrue();
-        CountDownLatch earlier = queued("busy");
-        CountDownLatch later = queued("quiet");
+        FutureTask<Boolean> earlier = queued("busy");
+        FutureTask<Boolean> later = queued("quiet");
 
         level.release("busy");
         level.dispatch(2);
 
-        assertThat(later.getCount()).isZero();
-        assertThat(earlier.getCount()).isOne();
+        assertThat(later.isDone()).isTrue();
+        assertThat(earlier.isDone()).isFalse();
         assertThat(level.dequeue("quiet", later)).isFalse();
     }
 
     @Test
     void equalFlowsTakeTurns() {
-        List<CountDownLatch> waiting = List.of(queued("a"), queued("a"), queued("b"));
+        List<FutureTask<Boolean>> waiting = List.of(queued("a"), queued("a"), queued("b"));
 
         level.dispatch(1);
         level.release("a");
         level.dispatch(1);
 
-        assertThat(waiting).extracting(CountDownLatch::getCount).containsExactly(0L, 1L, 0L);
+        assertThat(waiting).extracting(FutureTask::isDone).containsExactly(true, false, true);
     }
 
     @Test
     void queuesAreLimitedForEachFlowAndForAll() {
         assertThat(
                         Stream.of("a", "a", "a", "a", "b", "b", "c")
-                                .map(flow -> level.enqueue(flow, new CountDownLatch(1), 0)))
+                                .map(flow -> level.enqueue(flow, new FutureTask<>(() -> true), 0)))
                 .containsExactly(true, true, true, false, true, true, false);
     }
 
@@ -49,12 +49,12 @@ class PriorityLevelTest {
     void aFlowGetsAsManySparePlacesAsStayFreeAndTakesNoOtherPlace() {
         assertThat(
                         IntStream.range(0, 20)
-                                .filter(_ -> level.enqueue("a", new CountDownLatch(1), 13)))
+                                .filter(_ -> level.enqueue("a", new FutureTask<>(() -> true), 13)))
                 .hasSize(8);
 
         assertThat(
                         Stream.of("b", "b", "b")
-                                .map(flow -> level.enqueue(flow, new CountDownLatch(1), 0)))
+                                .map(flow -> level.enqueue(flow, new FutureTask<>(() -> true), 0)))
                 .containsExactly(true, true, false);
     }
 
@@ -64,8 +64,8 @@ class PriorityLevelTest {
         assertThat(level.trySeat("quiet", 16)).isTrue();
     }
 
-    private CountDownLatch queued(String flow) {
-        var seated = new CountDownLatch(1);
+    private FutureTask<Boolean> queued(String flow) {
+        var seated = new FutureTask<>(() -> true);
         assertThat(level.enqueue(flow, seated, 0)).isTrue();
         return seated;
     }

@@ -3,11 +3,13 @@ package io.leme.gateway.flow;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SeatPoolTest {
@@ -29,18 +31,38 @@ class SeatPoolTest {
     }
 
     @Test
-    void aRequestIsRefusedAtOnceOrAfterItsWait() {
+    void aRequestIsRefusedAtOnceOrCanLeaveItsQueue() {
         fill("lender");
         fill("borrower");
+        var seated = new FutureTask<>(() -> true);
 
-        assertThat(pool.awaitSeat(levels.get("lender"), "a", Duration.ofHours(1), 0))
+        assertThat(pool.enqueue(levels.get("lender"), "a", seated, 0))
                 .hasValue(Rejection.CONCURRENCY_LIMIT);
-        assertThat(pool.awaitSeat(borrower, "a", Duration.ZERO, 0)).hasValue(Rejection.TIME_OUT);
-        Thread.currentThread().interrupt();
-        assertThat(pool.awaitSeat(borrower, "a", Duration.ofHours(1), 0))
-                .hasValue(Rejection.CANCELLED);
-        assertThat(Thread.interrupted()).isTrue();
+        assertThat(pool.enqueue(borrower, "a", seated, 0)).isEmpty();
+        assertThat(pool.dequeue(borrower, "a", seated)).isTrue();
         assertThat(borrower.hasQueued()).isFalse();
+        assertThat(seated.isDone()).isFalse();
+    }
+
+    @Test
+    void allLevelsShareTheSparePlaces() {
+        var limits = new SeatLimits(false, 1, 1, 1, 1, 1);
+        Map<String, PriorityLevel> two = pool.configure(Map.of("a", limits, "b", limits));
+
+        assertThat(
+                        Stream.of("a", "b")
+                                .map(name ->
+                                        IntStream.range(0, 100)
+                                                .filter(i ->
+                                                        pool.enqueue(
+                                                                        two.get(name),
+                                                                        "flow" + i,
+                                                                        new FutureTask<>(
+                                                                                () -> true),
+                                                                        20)
+                                                                .isEmpty())
+                                                .count()))
+                .containsExactly(22L, 2L);
     }
 
     @Test
@@ -53,7 +75,9 @@ class SeatPoolTest {
                 String flow = "user" + i % 3;
                 threads.execute(() -> {
                     started.incrementAndGet();
-                    if (pool.awaitSeat(borrower, flow, Duration.ofMinutes(1), 0).isEmpty()) {
+                    var seated = new CompletableFuture<Boolean>();
+                    if (pool.enqueue(borrower, flow, () -> seated.complete(true), 0).isEmpty()
+                            && seated.join()) {
                         withinLimit.addAndGet(running.incrementAndGet() <= 5 ? 1 : 0);
                         eventually(() -> started.get() == 100);
                         running.decrementAndGet();
