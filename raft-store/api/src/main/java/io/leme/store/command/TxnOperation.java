@@ -14,11 +14,23 @@ public sealed interface TxnOperation permits Range, Put, DeleteRange, Transactio
             case Put _ -> true;
             case Range range -> range.range().isSingle();
             case DeleteRange delete -> delete.range().isSingle();
-            case Transaction txn ->
-                    comparesFewKeys(txn.compares())
-                            && haveFewKeys(txn.success())
-                            && haveFewKeys(txn.failure());
+            case Transaction txn -> isFlatWithFewKeys(txn) || guardsFewKeys(txn);
         };
+    }
+
+    private static boolean isFlatWithFewKeys(Transaction txn) {
+        return comparesFewKeys(txn.compares())
+                && haveFewKeys(txn.success())
+                && haveFewKeys(txn.failure());
+    }
+
+    /// A gateway puts a guard around each transaction of its clients.
+    private static boolean guardsFewKeys(Transaction guard) {
+        return guard.failure().isEmpty()
+                && guard.success().size() == 1
+                && guard.success().getFirst() instanceof Transaction inner
+                && comparesFewKeys(guard.compares())
+                && isFlatWithFewKeys(inner);
     }
 
     /// Its puts, in all branches.

@@ -147,7 +147,6 @@ public final class ClientPort implements AutoCloseable {
                 "Bytes that open calls and their headers take.",
                 clients::streamBytes);
         grpc.register(listeners.loops());
-        environment.answers().addEventLoops(listeners.loops());
     }
 
     private static long filesBesideMetrics(StoreSettings settings) {

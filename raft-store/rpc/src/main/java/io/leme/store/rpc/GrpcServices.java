@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.grpc.ClientInterceptors;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerInterceptors;
 import io.grpc.ServerServiceDefinition;
@@ -59,6 +60,8 @@ import io.leme.store.service.space.SpaceScans;
 import io.leme.store.telemetry.Metrics;
 import io.leme.wire.rpc.KVGrpc;
 import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -143,7 +146,15 @@ final class GrpcServices {
 
     /// Has to be called before the first connection is assigned to `loops`.
     void register(EventLoopGroup loops) {
-        eventLoopReads.register(loops, services.keyValues());
+        loops.forEach(loop -> loop.execute(this::adoptCurrentLoop));
+    }
+
+    /// Lets the event loop of this thread, if it is one, batch its reads and complete its writes.
+    private void adoptCurrentLoop() {
+        EventExecutor loop = ThreadExecutorMap.currentExecutor();
+        if (loop != null && eventLoopReads.adopt(loop, services.keyValues())) {
+            environment.answers().adopt(loop);
+        }
     }
 
     /// All services but locks and elections.
@@ -171,6 +182,7 @@ final class GrpcServices {
                         services.maintenanceServices().quota(),
                         services.callers(),
                         headers,
+                        eventLoopReads,
                         current);
         RangeHandler ranges =
                 new RangeHandler(
@@ -323,6 +335,18 @@ final class GrpcServices {
             String commonName) {
         List<ServerInterceptor> all = authorization(_ -> Optional.of(commonName));
         all.addAll(interceptors);
+        // A gateway calls from its own event loops, which have to send the responses too.
+        all.add(
+                new ServerInterceptor() {
+                    @Override
+                    public <Q, R> ServerCall.Listener<Q> interceptCall(
+                            ServerCall<Q, R> call,
+                            Metadata metadata,
+                            ServerCallHandler<Q, R> next) {
+                        adoptCurrentLoop();
+                        return next.startCall(call, metadata);
+                    }
+                });
         return LoopbackServer.open(
                 definitions, all.reversed(), maxMessageBytes(settings), commonName);
     }

@@ -160,15 +160,7 @@ public final class KeyValueOperations {
     /// Runs a transaction. One with ranges only does not enter the log.
     public CompletableFuture<Result> txn(Transaction txn, boolean serializable, Caller caller) {
         if (isReadOnly(txn)) {
-            return read(
-                    serializable,
-                    reading(
-                            txn.hasFewKeys() ? ReadLane.LOOKUPS : ReadLane.TRANSACTIONS,
-                            caller,
-                            view -> {
-                                caller.requireRead(txn);
-                                return view.readOnly(txn);
-                            }));
+            return read(serializable, reading(txn, caller));
         }
         if (txn.hasFewKeys()) {
             return proposer.propose(txn);
@@ -176,6 +168,26 @@ public final class KeyValueOperations {
         Executor lane = reads.forCurrentCall(ReadLane.TRANSACTIONS, caller);
         Executor large = reads.forCurrentCall(ReadLane.LARGE_RESULTS, caller);
         return new DeferredRangeReader(proposer, holds, lane, large, LARGE_RESULT_BYTES).run(txn);
+    }
+
+    private ReadTask<Result> reading(Transaction txn, Caller caller) {
+        return reading(
+                txn.hasFewKeys() ? ReadLane.LOOKUPS : ReadLane.TRANSACTIONS,
+                caller,
+                view -> {
+                    caller.requireRead(txn);
+                    return view.readOnly(txn);
+                });
+    }
+
+    /// Whether it is one short lookup behind one comparison, as a gateway guards its reads.
+    public static boolean isShort(Transaction txn) {
+        return txn.compares().size() == 1
+                && txn.failure().isEmpty()
+                && txn.success().size() == 1
+                && txn.success().getFirst() instanceof Range range
+                && isShort(range)
+                && txn.hasFewKeys();
     }
 
     /// A nested transaction counts as a write, as in etcd.
@@ -259,14 +271,22 @@ public final class KeyValueOperations {
         /// As [KeyValueOperations#range], for short reads.
         public <A> CompletableFuture<A> range(
                 Range range, Caller caller, Function<ReadView, A> reader) {
-            ReadTask<A> reading =
+            return add(
                     reading(
                             ReadLane.LOOKUPS,
                             caller,
                             view -> {
                                 caller.requireRead(range);
                                 return reader.apply(view);
-                            });
+                            }));
+        }
+
+        /// As [KeyValueOperations#txn], for short ones.
+        public CompletableFuture<Result> txn(Transaction txn, Caller caller) {
+            return add(reading(txn, caller));
+        }
+
+        private <A> CompletableFuture<A> add(ReadTask<A> reading) {
             if (batch.isEmpty()) {
                 loop.execute(this::requestReadIndex);
             }

@@ -79,8 +79,10 @@ public final class RewriteLimit {
         if (bucket.bytes + bytes > bucket.capacityBytes) {
             throw new StoreErrorException(StoreError.TOO_MANY_REWRITES);
         }
-        // Each space gets half of what is left, so all together can't fill the store.
-        if (bucket.bytes + bytes > freeBytes / 2.0) {
+        // Each space gets half of what is left, so all together can't fill the store. Those that
+        // write much stop earlier, because the size of the state is only an estimate.
+        double kept = bucket.bytes + bytes > quotaBytes / 1024.0 ? quotaBytes / 16.0 : 0;
+        if (bucket.bytes + bytes > (freeBytes - kept) / 2) {
             throw new StoreErrorException(StoreError.NO_ROOM_FOR_SPACES);
         }
         bucket.bytes += bytes;

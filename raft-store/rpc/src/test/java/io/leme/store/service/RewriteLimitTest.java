@@ -39,12 +39,17 @@ class RewriteLimitTest {
         var limit = new RewriteLimit(800 * MIB, () -> usedBytes, ticker);
         assertRefused(limit, space("a", Long.MAX_VALUE), 201 * MIB, StoreError.TOO_MANY_REWRITES);
 
-        usedBytes = 600 * MIB;
+        usedBytes = 550 * MIB;
         limit.measure();
         limit.take(space("a", 1), 50 * MIB);
         assertRefused(limit, space("a", 1), 1, StoreError.NO_ROOM_FOR_SPACES);
         assertRefused(limit, space("b", 1), 26 * MIB, StoreError.NO_ROOM_FOR_SPACES);
         limit.take(space("b", 1), 25 * MIB);
+
+        usedBytes = 690 * MIB;
+        limit.measure();
+        assertRefused(limit, space("c", 1), MIB, StoreError.NO_ROOM_FOR_SPACES);
+        limit.take(space("c", 1), MIB / 2);
 
         usedBytes = 700 * MIB;
         limit.measure();

@@ -31,9 +31,9 @@ public final class CompletionExecutors implements Executor {
         this.others = others;
     }
 
-    /// @param loops each runs its tasks on one thread
-    public void addEventLoops(Iterable<? extends Executor> loops) {
-        loops.forEach(loop -> loop.execute(() -> eventLoop.set(loop)));
+    /// @param loop runs its tasks on the current thread
+    public void adopt(Executor loop) {
+        eventLoop.set(loop);
     }
 
     @Override

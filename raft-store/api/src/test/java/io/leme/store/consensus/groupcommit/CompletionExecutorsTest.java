@@ -32,7 +32,7 @@ class CompletionExecutorsTest {
 
     @BeforeEach
     void include() {
-        answers.addEventLoops(List.of(loop));
+        loop.execute(() -> answers.adopt(loop));
     }
 
     @AfterEach

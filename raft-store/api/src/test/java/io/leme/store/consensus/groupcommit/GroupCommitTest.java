@@ -24,7 +24,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -77,8 +76,7 @@ class GroupCommitTest {
     void commandsThatAnEventLoopReadsTogetherLeaveTogether() {
         useAllRules();
         List<Runnable> tasks = new ArrayList<>();
-        completions.addEventLoops(List.<Executor>of(tasks::add));
-        tasks.removeFirst().run();
+        completions.adopt(tasks::add);
 
         var _ = List.of(proposals.propose(put("a")), proposals.propose(put("b")));
         tasks.forEach(Runnable::run);

@@ -1,25 +1,27 @@
 package io.leme.store.rpc.kv;
 
 import io.leme.store.service.KeyValueOperations;
-import io.netty.channel.EventLoopGroup;
-import io.netty.util.concurrent.EventExecutor;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/// For each event loop of the client port, the batch of its linearizable reads.
+/// For each event loop that brings calls, the batch of its linearizable reads.
 public final class EventLoopReads {
     // There is one instance for a client port, so threads do not accumulate values.
     @SuppressWarnings("ThreadLocalUsage")
     private final ThreadLocal<KeyValueOperations.@Nullable ReadBatcher> batches =
             new ThreadLocal<>();
 
-    /// Has to be called before the first connection is assigned to `loops`.
-    public void register(EventLoopGroup loops, KeyValueOperations keyValues) {
-        for (EventExecutor loop : loops) {
-            loop.execute(() -> batches.set(keyValues.readBatcher(loop)));
+    /// @param loop of the current thread
+    /// @return false if it is known already
+    public boolean adopt(Executor loop, KeyValueOperations keyValues) {
+        boolean isNew = batches.get() == null;
+        if (isNew) {
+            batches.set(keyValues.readBatcher(loop));
         }
+        return isNew;
     }
 
-    /// Null on all other threads, for example for in-process calls.
+    /// Null on all other threads.
     KeyValueOperations.@Nullable ReadBatcher ofCurrentLoop() {
         return batches.get();
     }

@@ -8,6 +8,7 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import io.leme.store.command.Compact;
+import io.leme.store.command.Transaction;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.CallerCredentials;
 import io.leme.store.rpc.call.RequestBuffer;
@@ -47,6 +48,7 @@ public final class KvService extends KVGrpc.KVImplBase {
     private final CallerAuthenticator callers;
     private final ResponseConverter responses;
     private final CurrentStages current;
+    private final EventLoopReads eventLoopReads;
 
     public KvService(
             RequestChecks checks,
@@ -54,7 +56,9 @@ public final class KvService extends KVGrpc.KVImplBase {
             SpaceQuota quota,
             CallerAuthenticator callers,
             ResponseHeaderFactory headers,
+            EventLoopReads eventLoopReads,
             CurrentStages current) {
+        this.eventLoopReads = eventLoopReads;
         this.checks = checks;
         this.keyValues = keyValues;
         this.quota = quota;
@@ -137,11 +141,14 @@ public final class KvService extends KVGrpc.KVImplBase {
             observer.onError(Responder.error(invalid));
             return;
         }
+        Transaction txn = RequestConverter.txn(request);
+        boolean serializable = RequestConverter.isSerializable(request);
+        KeyValueOperations.ReadBatcher batch =
+                !serializable && KeyValueOperations.isShort(txn)
+                        ? eventLoopReads.ofCurrentLoop()
+                        : null;
         Responder.send(
-                keyValues.txn(
-                        RequestConverter.txn(request),
-                        RequestConverter.isSerializable(request),
-                        caller),
+                batch != null ? batch.txn(txn, caller) : keyValues.txn(txn, serializable, caller),
                 responses::txn,
                 observer,
                 current);
