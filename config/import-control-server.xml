@@ -205,10 +205,14 @@
     <allow pkg="io.leme.gateway.http" exact-match="true"/>
     <allow pkg="io.leme.gateway.http.request"/>
     <allow class="io.leme.gateway.http.filter.AuthorizationFilter"/>
+    <allow class="io.leme.gateway.http.filter.AuditIdFilter"/>
+    <allow class="io.leme.gateway.http.filter.KeptDecisions"/>
     <allow class="io.leme.gateway.http.probe.VersionHandler"/>
     <allow pkg="io.leme.gateway.registry"/>
     <allow class="io.leme.gateway.storage.SpaceWatches"/>
+    <allow class="io.leme.gateway.storage.etcd.WireCalls"/>
     <allow class="io.leme.gateway.storage.WriteAuthor"/>
+    <allow pkg="com.google.common.cache"/>
   </subpackage>
 
   <!-- SubjectAccessReviews and the like, which answer a question instead of storing an object. -->
@@ -323,6 +327,7 @@
       <allow class="io.leme.wire.rpc.WatchGrpc"/>
       <allow class="io.leme.gateway.config.HistoryRetention"/>
       <allow pkg="io.leme.gateway.storage.etcd"/>
+      <allow pkg="io.leme.wire.space"/>
     </subpackage>
   </subpackage>
 </import-control>

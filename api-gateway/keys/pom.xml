@@ -27,6 +27,11 @@
     </dependency>
     <dependency>
       <groupId>io.leme</groupId>
+      <artifactId>leme-gateway-etcd</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.leme</groupId>
       <artifactId>leme-client-core</artifactId>
     </dependency>
     <dependency>

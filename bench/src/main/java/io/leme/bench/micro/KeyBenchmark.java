@@ -9,6 +9,7 @@ import io.leme.gateway.http.request.Query;
 import io.leme.gateway.keys.KeyApi;
 import io.leme.gateway.keys.grpc.Gateways;
 import io.leme.gateway.keys.space.KeyFilters;
+import io.leme.gateway.keys.space.KeyLimits;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
@@ -19,6 +20,7 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
@@ -58,6 +60,7 @@ public class KeyBenchmark extends Microbenchmark {
                         new GrpcSpaceWatches(store),
                         "/registry",
                         () -> parts.catalog,
+                        _ -> KeyLimits.DEFAULT,
                         () -> 0,
                         () -> nanos.addAndGet(1_000_000),
                         new Random(1));
@@ -69,7 +72,14 @@ public class KeyBenchmark extends Microbenchmark {
                         each -> each);
         keys =
                 closer.add(new KeyApi(context, false, _ -> {}))
-                        .before(keys, chains, new Gateways("", List::of, () -> ""), () -> true);
+                        .before(
+                                keys,
+                                chains,
+                                new Gateways("", List::of, () -> ""),
+                                () -> true,
+                                Optional.empty(),
+                                each -> each)
+                        .handler();
         value = new byte[valueBytes];
         Arrays.fill(value, (byte) 'v');
         byte[] put =

@@ -30,4 +30,17 @@ public record AuditPolicy(List<AuditRule> rules) {
         }
         return Scope.NOTHING;
     }
+
+    boolean ignoresAllNames(User user, AuditedRequest request) {
+        String group = request.object().map(each -> each.resource().group()).orElse("");
+        for (AuditRule rule : rules) {
+            if (rule.hasNamesIn(group)) {
+                return false;
+            }
+            if (rule.matches(Optional.of(user), request)) {
+                return rule.scope().level() == AuditLevel.NONE;
+            }
+        }
+        return true;
+    }
 }

@@ -61,6 +61,13 @@ public record AuditRule(
         return matches(user) && isAllowedBy(verbs, request.verb()) && matchesTarget(request);
     }
 
+    boolean hasNamesIn(String group) {
+        return resources.stream()
+                .anyMatch(each ->
+                        !each.names().isEmpty()
+                                && (each.group().equals(ANY) || each.group().equals(group)));
+    }
+
     private boolean matches(Optional<User> user) {
         if (user.isEmpty()) {
             return users.isEmpty() && userGroups.isEmpty();

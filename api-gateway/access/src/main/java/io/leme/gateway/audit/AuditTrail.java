@@ -2,6 +2,7 @@ package io.leme.gateway.audit;
 
 import io.leme.common.lifecycle.Waiting;
 import io.leme.gateway.telemetry.AuditMetrics;
+import io.leme.machinery.meta.User;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -51,6 +52,11 @@ public final class AuditTrail implements AutoCloseable {
 
     public boolean isEnabled() {
         return parts.isPresent();
+    }
+
+    /// Whether nothing is recorded of a request without a name, nor of one with any name.
+    public boolean ignoresAllNames(User caller, AuditedRequest request) {
+        return parts.map(each -> each.policy().ignoresAllNames(caller, request)).orElse(true);
     }
 
     /// Begins the audit of a request that has just arrived.

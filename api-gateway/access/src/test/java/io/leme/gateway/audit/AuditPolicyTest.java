@@ -118,6 +118,24 @@ class AuditPolicyTest {
                 .hasMessageContainingAll("policy.yaml: line 3: ", message);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    {level: None, resources: [{group: g}]}, {level: Metadata} | true
+                    {level: Metadata, users: [lee]} | true
+                    {level: Metadata, users: [kim]} | false
+                    {level: Request, resources: [{group: g, resources: [r], resourceNames: [x]}]}|false
+                    {level: Request, resources: [{group: h, resources: [r], resourceNames: [x]}]}|true
+                    """)
+    void noNameIsIgnoredWhileARuleMayRecordOne(String rules, boolean ignored) throws IOException {
+        AuditPolicy policy = read(HEAD + "rules: [" + rules + "]");
+
+        assertThat(policy.ignoresAllNames(KIM.orElseThrow(), get("g,r,,space,")))
+                .isEqualTo(ignored);
+    }
+
     @Test
     void aRemovedVersionIsRefused() {
         assertThatThrownBy(() -> read("apiVersion: audit.k8s.io/v1beta1\nrules: [{level: None}]"))

@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -49,8 +50,20 @@ public final class ResourceInformer implements AutoCloseable {
     /// The number of objects that the listener had then; guarded by the lock.
     private int processedObjects;
 
+    private final AtomicLong changes = new AtomicLong();
+
     /// Receives the state of the objects.
     public interface Listener {
+        /// For an informer whose changes are only counted.
+        Listener NONE =
+                new Listener() {
+                    @Override
+                    public void put(NamespacedName name, ObjectNode object) {}
+
+                    @Override
+                    public void remove(NamespacedName name) {}
+                };
+
         /// @param object shared, not to be changed
         void put(NamespacedName name, ObjectNode object);
 
@@ -105,6 +118,11 @@ public final class ResourceInformer implements AutoCloseable {
             awaitProcessed(newest);
             before = newest;
         }
+    }
+
+    /// The number of changes that the listener has processed.
+    public long changes() {
+        return changes.get();
     }
 
     public GroupResource groupResource() {
@@ -218,12 +236,14 @@ public final class ResourceInformer implements AutoCloseable {
         } else {
             reported.add(object.name());
             listener.put(object);
+            changes.incrementAndGet();
         }
     }
 
     private void remove(NamespacedName name) {
         reported.remove(name);
         listener.remove(name);
+        changes.incrementAndGet();
     }
 
     /// As [#awaitSynced], with this timeout for each informer. An interrupt counts as a timeout.

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 /// Collects metrics about the request of the current thread. Outside of a measured request the
 /// static methods record nothing.
 ///
-/// Confined to the thread that handles the request.
+/// Threads: one at a time.
 public final class RequestMeasurement {
     private static final ScopedValue<RequestMeasurement> CURRENT = ScopedValue.newInstance();
 
@@ -28,9 +28,20 @@ public final class RequestMeasurement {
         try {
             return ScopedValue.where(CURRENT, this).call(handling::get);
         } finally {
-            if (admitted) {
-                inFlight.add(-1);
-            }
+            end();
+        }
+    }
+
+    /// Like [#markAdmitted], for a request without a thread that has waited so long for its seat.
+    public void admitAfter(long waitedNanos) {
+        excludedNanos += waitedNanos;
+        admit();
+    }
+
+    /// The request is no longer in flight.
+    public void end() {
+        if (admitted) {
+            inFlight.add(-1);
         }
     }
 

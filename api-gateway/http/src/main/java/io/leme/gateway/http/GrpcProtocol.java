@@ -16,10 +16,13 @@ public final class GrpcProtocol {
 
     public static final String MESSAGE = "grpc-message";
 
+    public static final String TIMEOUT = "grpc-timeout";
+
     /// The service of health checks, which anybody may call.
     public static final String HEALTH = "/grpc.health.v1.Health/";
 
-    private static final Pattern TIMEOUT = Pattern.compile("([0-9]{1,8})([HMSmun])");
+    private static final long MAX_TIMEOUT = 99_999_999;
+    private static final Pattern DURATION = Pattern.compile("([0-9]{1,8})([HMSmun])");
     private static final Map<String, ChronoUnit> UNITS =
             Map.of(
                     "H", ChronoUnit.HOURS,
@@ -33,7 +36,18 @@ public final class GrpcProtocol {
 
     /// The call's `grpc-timeout`; empty if it has none.
     public static Optional<Duration> timeout(Request request) {
-        Matcher field = TIMEOUT.matcher(request.header("grpc-timeout"));
+        String field = request.header(TIMEOUT);
+        return field.isEmpty() ? Optional.empty() : timeout(field);
+    }
+
+    /// The value of [#TIMEOUT] for the time that a call has left, up to a day.
+    public static String timeoutField(Duration left) {
+        return Math.clamp(left.toMillis(), 0, MAX_TIMEOUT) + "m";
+    }
+
+    /// @return empty if the value is invalid
+    public static Optional<Duration> timeout(CharSequence value) {
+        Matcher field = DURATION.matcher(value);
         return field.matches()
                 ? Optional.ofNullable(UNITS.get(field.group(2)))
                         .map(unit -> Duration.of(Long.parseLong(field.group(1)), unit))

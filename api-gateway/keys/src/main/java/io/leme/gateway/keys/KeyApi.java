@@ -1,9 +1,11 @@
 package io.leme.gateway.keys;
 
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.LoopCalls;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.Routes;
+import io.leme.gateway.http.filter.KeptDecisions;
 import io.leme.gateway.keys.grpc.Gateways;
 import io.leme.gateway.keys.grpc.GrpcRoutes;
 import io.leme.gateway.keys.grpc.JsonCalls;
@@ -19,10 +21,12 @@ import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceDefinition;
 import io.leme.gateway.registry.ResourceDefinitionBuilder;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /// Assembles the keys of applications.
 public final class KeyApi implements AutoCloseable {
@@ -63,27 +67,40 @@ public final class KeyApi implements AutoCloseable {
         return () -> definition;
     }
 
-    /// Takes the requests for keys, and passes the others on.
+    /// What serves keys at the port.
     ///
+    /// @param handler takes the requests for keys, and passes the others on
+    public record Port(Handler handler, LoopCalls calls) {}
+
     /// @param isHealthy whether the gateway is in touch with its store; may wait briefly
-    public Handler before(
+    /// @param decisions empty if each request has to pass the filters
+    /// @param front does to a request what the port does before the handler
+    public Port before(
             Handler others,
             KeyFilters.Chains chains,
             Gateways gateways,
-            BooleanSupplier isHealthy) {
+            BooleanSupplier isHealthy,
+            Optional<KeptDecisions> decisions,
+            UnaryOperator<Request> front) {
         var filters = new KeyFilters(spaces, chains);
         var grpc = new GrpcRoutes(filters, gateways, isHealthy);
         var json = new JsonCalls(grpc);
         var rest = new RestRoutes(filters);
-        return exchange -> {
-            if (GrpcRoutes.isFor(exchange.request())) {
-                return grpc.handle(exchange);
-            }
-            if (JsonCalls.isFor(exchange.request())) {
-                return json.handle(exchange);
-            }
-            return (RestTarget.isFor(exchange.request()) ? rest : others).handle(exchange);
-        };
+        Handler handler =
+                exchange -> {
+                    if (GrpcRoutes.isFor(exchange.request())) {
+                        return grpc.handle(exchange);
+                    }
+                    if (JsonCalls.isFor(exchange.request())) {
+                        return json.handle(exchange);
+                    }
+                    return (RestTarget.isFor(exchange.request()) ? rest : others).handle(exchange);
+                };
+        return new Port(
+                handler,
+                decisions
+                        .map(each -> grpc.onLoop(spaces, each, front, context))
+                        .orElse(LoopCalls.NONE));
     }
 
     /// Carries the clients of keys across a start of the gateway and an outage of its store: their

@@ -2,7 +2,7 @@
 /// API on the gateway's port.
 ///
 /// `rest` and `grpc` decode requests, and send them through the same filters as requests for
-/// objects. `space` implements them, `watch` follows the changes, and `store` has the layout.
+/// objects. `space` implements them, and `store` has the layout.
 @NullMarked
 package io.leme.gateway.keys;
 

@@ -1,6 +1,7 @@
 package io.leme.launcher.cli;
 
 import io.leme.common.lifecycle.Closer;
+import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.server.GatewayServer;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.process.RawClient;
@@ -27,7 +28,11 @@ public final class ConfiguredGateway implements AutoCloseable {
         List<String> all =
                 new ArrayList<>(
                         List.of(
-                                "--etcd-servers=" + store,
+                                // The flag takes no endpoint in this process.
+                                "--etcd-servers="
+                                        + (store.startsWith("in-process:")
+                                                ? "http://127.0.0.1:1"
+                                                : store),
                                 "--data-dir=" + folder,
                                 "--secure-port=0"));
         all.addAll(List.of(flags));
@@ -36,9 +41,22 @@ public final class ConfiguredGateway implements AutoCloseable {
             NamedFiles.check(settings);
             SharedKeys.in(folder.resolve("pki"));
             GatewayCredentials credentials = GatewayCredentials.prepare(settings, closer);
-            GatewayServer server =
-                    closer.add(
-                            TestGateway.serve(StandaloneGateway.settings(settings, credentials)));
+            ServerSettings given = StandaloneGateway.settings(settings, credentials);
+            if (store.startsWith("in-process:")) {
+                given =
+                        new ServerSettings(
+                                given.listen(),
+                                given.store().at(List.of(store)),
+                                given.identity(),
+                                given.trust(),
+                                given.controllers(),
+                                given.api(),
+                                given.kubelets(),
+                                given.storage(),
+                                given.serving(),
+                                given.audit());
+            }
+            GatewayServer server = closer.add(TestGateway.serve(given));
             url = "https://127.0.0.1:" + server.address().getPort();
             credentials.renew(url);
         } catch (IOException | RuntimeException e) {

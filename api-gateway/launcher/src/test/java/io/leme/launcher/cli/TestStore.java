@@ -4,6 +4,7 @@ import io.leme.client.LemeClient;
 import io.leme.store.StoreServer;
 import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.SnapshotDownload;
+import io.leme.store.server.BackupImport;
 import io.leme.testbed.cluster.ServerPorts;
 import java.net.URI;
 import java.nio.file.Path;
@@ -19,6 +20,15 @@ public final class TestStore implements AutoCloseable {
 
     /// @param folder its data directory
     public TestStore(Path folder, String... moreFlags) throws Exception {
+        this(folder, Optional.empty(), moreFlags);
+    }
+
+    /// A store that begins with a snapshot, as after `leme import`.
+    public static TestStore importing(Path snapshot, Path folder) throws Exception {
+        return new TestStore(folder, Optional.of(snapshot));
+    }
+
+    private TestStore(Path folder, Optional<Path> snapshot, String... moreFlags) throws Exception {
         String peer = "http://127.0.0.1:" + ServerPorts.next();
         String clients = "http://127.0.0.1:" + ServerPorts.next();
         List<String> flags =
@@ -31,6 +41,10 @@ public final class TestStore implements AutoCloseable {
                         "--initial-advertise-peer-urls=" + peer,
                         "--initial-cluster=test=" + peer,
                         "--unsafe-no-fsync=true");
+        if (snapshot.isPresent()) {
+            var start = (StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of());
+            BackupImport.run(start.settings(), snapshot.get());
+        }
         server = startMember(Stream.concat(flags.stream(), Stream.of(moreFlags)).toList());
         server.ready().get();
         client = LemeClient.builder().endpoints(endpoint()).build();

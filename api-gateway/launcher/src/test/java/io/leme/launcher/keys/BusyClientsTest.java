@@ -35,7 +35,6 @@ class BusyClientsTest {
         cluster =
                 new KeyCluster(
                         folder,
-                        false,
                         "--http2-max-streams-per-connection=200",
                         "--max-requests-inflight=10",
                         "--max-mutating-requests-inflight=10");

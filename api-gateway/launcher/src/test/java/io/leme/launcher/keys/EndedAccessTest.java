@@ -27,7 +27,7 @@ class EndedAccessTest {
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        cluster = new KeyCluster(folder, false);
+        cluster = new KeyCluster(folder);
         cluster.createNamespace("shop");
     }
 

@@ -26,7 +26,7 @@ class HttpSemanticsOfKeysTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new KeyCluster(folder, false, "--cors-allowed-origins=//shop\\.example$");
+        cluster = new KeyCluster(folder, "--cors-allowed-origins=//shop\\.example$");
     }
 
     @BeforeEach

@@ -18,7 +18,6 @@ import io.leme.common.lifecycle.Closer;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.launcher.cli.TestStore;
 import io.leme.launcher.process.RawClient;
-import io.leme.testbed.cluster.EtcdProcess;
 import java.io.File;
 import java.io.IOException;
 import java.net.Socket;
@@ -47,19 +46,17 @@ final class KeyCluster implements AutoCloseable {
 
     private final Closer closer = new Closer();
     private final Path folder;
+    private final TestStore member;
     private final String endpoint;
     private final LemeClient store;
     private final ConfiguredGateway first;
     private final RawClient http;
     private int names;
 
-    /// @param etcd whether the store is a real etcd
-    KeyCluster(Path folder, boolean etcd, String... flags) throws Exception {
+    KeyCluster(Path folder, String... flags) throws Exception {
         this.folder = folder;
-        this.endpoint =
-                etcd
-                        ? closer.add(EtcdProcess.start(folder)).endpoint()
-                        : closer.add(new TestStore(folder.resolve("store"))).endpoint();
+        this.member = closer.add(new TestStore(folder.resolve("store")));
+        this.endpoint = member.endpoint();
         this.store = closer.add(LemeClient.builder().endpoints(endpoint).build());
         Files.writeString(folder.resolve("policy.yaml"), POLICY);
         Files.writeString(
@@ -85,6 +82,11 @@ final class KeyCluster implements AutoCloseable {
     /// Starts a further gateway, which is closed with the cluster.
     ConfiguredGateway gateway(String... flags) throws Exception {
         return gatewayOn(endpoint, flags);
+    }
+
+    /// Starts a further gateway that calls the member without a network, as in `leme up`.
+    ConfiguredGateway gatewayInProcess(String... flags) throws Exception {
+        return gatewayOn(member.inProcessEndpoint(), flags);
     }
 
     /// Starts a further gateway that reaches the store at this URL, such as that of a proxy.
@@ -218,10 +220,15 @@ final class KeyCluster implements AutoCloseable {
     }
 
     /// Posts over HTTP/1.1 as the administrator, and leaves the response to the caller.
-    Socket postRaw(String path, String body) throws IOException {
-        URI url = URI.create(http.url());
+    Socket postRaw(String path, String body) throws Exception {
+        return postRaw(first, path, body);
+    }
+
+    Socket postRaw(ConfiguredGateway gateway, String path, String body) throws Exception {
+        URI url = URI.create(gateway.url());
         Socket socket =
-                http.http()
+                gateway.client()
+                        .http()
                         .sslContext()
                         .getSocketFactory()
                         .createSocket(url.getHost(), url.getPort());

@@ -85,7 +85,7 @@ class KeyIsolationTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new KeyCluster(folder, false, "--history-retention=24h,1GiB");
+        cluster = new KeyCluster(folder, "--history-retention=24h,1GiB");
         var tls =
                 TlsChannelCredentials.newBuilder()
                         .trustManager(

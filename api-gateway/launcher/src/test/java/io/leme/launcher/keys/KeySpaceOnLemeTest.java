@@ -7,6 +7,6 @@ import org.junit.jupiter.api.Tag;
 class KeySpaceOnLemeTest extends KeySpaceContract {
     @Override
     KeyCluster start(Path folder) throws Exception {
-        return new KeyCluster(folder, false);
+        return new KeyCluster(folder);
     }
 }

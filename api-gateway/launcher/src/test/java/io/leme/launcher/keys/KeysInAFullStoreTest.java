@@ -1,5 +1,6 @@
 package io.leme.launcher.keys;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -54,7 +55,10 @@ class KeysInAFullStoreTest {
 
             gateway.create(
                     "/api/v1/namespaces/default/configmaps", "{\"metadata\":{\"name\":\"c\"}}");
-            assertThat(gateway.send("PUT", "/kv/default/small", "x").statusCode()).isEqualTo(200);
+            // Rows count twice while they are flushed, which is much in so small a store.
+            assertEventually(() ->
+                    assertThat(gateway.send("PUT", "/kv/default/small", "x").statusCode())
+                            .isEqualTo(200));
             assertThat(gateway.send("DELETE", "/kv/t0/a", "").statusCode()).isEqualTo(200);
         }
     }

@@ -15,6 +15,7 @@ import io.grpc.health.v1.HealthGrpc;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LinkProxy;
+import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.WatchCreateRequest;
@@ -58,7 +59,7 @@ class KeysInAnOutageTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new KeyCluster(folder, false);
+        cluster = new KeyCluster(folder);
     }
 
     @BeforeEach
@@ -83,19 +84,29 @@ class KeysInAnOutageTest {
 
     @Test
     void writesThatHaveNotBeenSentEndWithTheirCalls() throws Exception {
-        var kv = KVGrpc.newFutureStub(channel());
-        kv.put(put("connected")).get();
+        var caller = new KnownCaller(channel()).introduced();
+        var kv = KVGrpc.newFutureStub(caller.channel());
         loseStore();
 
-        // So many that most would be in a batch.
+        var overRest = send("PUT", "/kv/" + namespace + "/old");
+        var overHttp1 =
+                cluster.postRaw(
+                        gateway,
+                        "/txn/" + namespace,
+                        "{\"then\": [{\"put\": {\"key\": \"old\", \"value\": \"\"}}]}");
+        awaitRequests(2);
         var abandoned =
                 IntStream.range(0, 200)
                         .mapToObj(
                                 i -> kv.withDeadlineAfter(1, TimeUnit.SECONDS).put(put("old" + i)))
                         .toList();
-        var overRest = send("PUT", "/kv/" + namespace + "/old");
         abandoned.forEach(each -> assertThatThrownBy(each::get).hasMessageContaining("Exception"));
         overRest.cancel(true);
+        overHttp1.close();
+        // Its response shows that the gateway has read all that was sent before it.
+        assertThatThrownBy(() -> caller.kv().compact(CompactionRequest.getDefaultInstance()))
+                .hasMessageStartingWith("PERMISSION_DENIED");
+        awaitRequests(0);
         var waiting = IntStream.range(0, 20).mapToObj(i -> kv.put(put("new" + i))).toList();
         reachable.set(true);
 
@@ -226,6 +237,23 @@ class KeysInAnOutageTest {
                         assertThat(each.exceptionNow()).hasCauseInstanceOf(IOException.class));
         assertThat(cluster.get("/kv/" + namespace + "/?prefix=a").at("/items/0/version").asInt())
                 .isEqualTo(written.get());
+    }
+
+    /// Waits until the gateway works on so many requests, beside the one that asks.
+    private void awaitRequests(int count) {
+        assertEventually(() ->
+                assertThat(
+                                gateway.get("/metrics")
+                                        .body()
+                                        .lines()
+                                        .filter(line ->
+                                                line.startsWith(
+                                                        "apiserver_flowcontrol_current_executing_requests"))
+                                        .mapToDouble(line ->
+                                                Double.parseDouble(
+                                                        line.substring(line.lastIndexOf(' '))))
+                                        .sum())
+                        .isEqualTo(count + 1.0));
     }
 
     /// Returns when the gateway has noticed.

@@ -36,7 +36,7 @@ class KeysOverJsonTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new KeyCluster(folder, false);
+        cluster = new KeyCluster(folder);
     }
 
     @BeforeEach

@@ -44,7 +44,7 @@ class KeysOverRestTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new KeyCluster(folder, false);
+        cluster = new KeyCluster(folder);
     }
 
     @BeforeEach

@@ -19,13 +19,13 @@ import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.keys.space.KeyCaller;
+import io.leme.gateway.keys.space.KeyLimits;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.KeySpaces;
 import io.leme.gateway.keys.space.KeyWatchStream;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.space.SpaceContext;
-import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
@@ -56,6 +56,7 @@ import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchProgressRequest;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
+import io.leme.wire.space.Amounts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -152,8 +153,8 @@ class LaggingKeySpaceTest {
     @Test
     void aWriteReservesMemoryForTheKeysThatItReturns() {
         putLargeKeys();
-        assertEventually(
-                () -> assertThat(spaces.with("team", NamespaceKeys::usage).keys()).isEqualTo(12));
+        assertEventually(() ->
+                assertThat(spaces.with("team", NamespaceKeys::usage).getKeys()).isEqualTo(12));
         var put =
                 PutRequest.newBuilder()
                         .setKey(ByteString.copyFromUtf8("large0"))
@@ -339,7 +340,8 @@ class LaggingKeySpaceTest {
                                 .build()));
 
         assertEventually(() ->
-                assertThat(spaces.with("team", NamespaceKeys::usage)).isEqualTo(KeyAmounts.NONE));
+                assertThat(spaces.with("team", NamespaceKeys::usage))
+                        .isEqualTo(Amounts.getDefaultInstance()));
         run(Operations.put(KEY, KEY, 0));
     }
 
@@ -387,6 +389,7 @@ class LaggingKeySpaceTest {
                         new GrpcSpaceWatches(client),
                         prefix,
                         () -> catalog,
+                        _ -> KeyLimits.DEFAULT,
                         oldest::get,
                         System::nanoTime,
                         new Random(1)),

@@ -29,7 +29,7 @@ class LocksOverRestTest {
 
     @BeforeAll
     static void start() throws Exception {
-        cluster = new KeyCluster(folder, false);
+        cluster = new KeyCluster(folder);
     }
 
     @BeforeEach

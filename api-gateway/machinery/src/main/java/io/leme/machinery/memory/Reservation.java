@@ -56,6 +56,16 @@ public final class Reservation implements AutoCloseable {
         }
     }
 
+    /// Like [#requireWorkspace] if there is plenty of room. Never waits, and any thread may call it
+    /// while the one of the request waits for that.
+    public synchronized boolean tryWorkspace(long needed) {
+        if (!open || (needed > workspaceBytes && !tryCharge(needed - workspaceBytes))) {
+            return false;
+        }
+        workspaceBytes = Math.max(workspaceBytes, needed);
+        return true;
+    }
+
     /// Runs work that keeps nothing of what it is charged for, and takes those charges back.
     <T> T temporarily(Supplier<T> work) {
         long held = pool.bytesOf(this);
@@ -106,7 +116,7 @@ public final class Reservation implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         clientResponded();
         settle(0);
         open = false;

@@ -12,6 +12,7 @@ import io.leme.gateway.authz.rbac.ClusterRoleAggregator;
 import io.leme.gateway.authz.rbac.NodeBinding;
 import io.leme.gateway.authz.rbac.RbacAuthorizer;
 import io.leme.gateway.config.AnonymousAccess;
+import io.leme.gateway.config.AuthorizationMode;
 import io.leme.gateway.config.AuthorizationSettings;
 import io.leme.gateway.outbound.EgressProxy;
 import io.leme.gateway.registry.ResourceCatalog;
@@ -34,6 +35,7 @@ final class AuthorizationWiring {
     private final AuthorizerChain chain;
     private final Closer closer;
     private final boolean simulates;
+    private final boolean mayAskWebhooks;
     private volatile @Nullable BootstrapRoles standardRoles;
 
     /// What webhook authorizers need.
@@ -78,6 +80,15 @@ final class AuthorizationWiring {
                         yield new AuthorizerChain(file.modes(), file);
                     }
                 };
+        this.mayAskWebhooks =
+                settings instanceof AuthorizationSettings.ByFile
+                        || chain.modes().contains(AuthorizationMode.WEBHOOK);
+    }
+
+    /// Counts the changes of roles and bindings. Empty if a webhook may decide, whose answers
+    /// depend on names and change without a notice.
+    Optional<LongSupplier> changes() {
+        return mayAskWebhooks ? Optional.empty() : Optional.of(roles::changes);
     }
 
     Authorizer authorizer() {

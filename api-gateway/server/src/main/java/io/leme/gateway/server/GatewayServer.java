@@ -11,6 +11,7 @@ import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.flow.InFlightLimits;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.LoopCalls;
 import io.leme.gateway.http.console.WebConsole;
 import io.leme.gateway.http.engine.ArmeriaServer;
 import io.leme.gateway.http.engine.KeyServing;
@@ -70,7 +71,7 @@ public final class GatewayServer implements AutoCloseable {
     private final KindSchemas schemas;
     private final ReadinessChecks checks;
     private final AtomicReference<Handler> handler;
-    private final CountDownLatch keysServed;
+    private final KeyServing keyServing;
     private final ArmeriaServer port;
     private final InetSocketAddress address;
     private volatile Optional<WebConsole> console;
@@ -89,10 +90,10 @@ public final class GatewayServer implements AutoCloseable {
             KindSchemas schemas,
             ReadinessChecks checks,
             AtomicReference<Handler> handler,
-            CountDownLatch keysServed,
+            KeyServing keyServing,
             ArmeriaServer port,
             MemoryBudget memory) {
-        this.keysServed = keysServed;
+        this.keyServing = keyServing;
         this.memory = memory;
         this.settings = settings;
         this.schemas = schemas;
@@ -129,7 +130,12 @@ public final class GatewayServer implements AutoCloseable {
         var handler = new AtomicReference<>(beforeStart(checks, served));
         var memory = MemoryBudget.ofHeap(NANO_TIME);
         var certificates = ServingCertificates.of(settings);
-        var keys = new KeyServing(KeyApi::isFor, new CountDownLatch(1));
+        var keys =
+                new KeyServing(
+                        KeyApi::isFor,
+                        new CountDownLatch(1),
+                        new AtomicReference<>(LoopCalls.NONE),
+                        NANO_TIME);
         Handler current = KeyApi.across(keys.served(), exchange -> handler.get().handle(exchange));
         var port =
                 ArmeriaServer.start(
@@ -142,8 +148,7 @@ public final class GatewayServer implements AutoCloseable {
                         keys);
         LOG.info("The gateway listens on {}", port.address());
 
-        var server =
-                new GatewayServer(settings, served, checks, handler, keys.served(), port, memory);
+        var server = new GatewayServer(settings, served, checks, handler, keys, port, memory);
         server.closer.add(certificates.follow(port::updateTls));
         return server;
     }
@@ -160,6 +165,7 @@ public final class GatewayServer implements AutoCloseable {
     ///
     /// @throws IOException if the port is not available; the call may then be repeated
     public GatewayServer reopen() throws IOException {
+        keyServing.calls().set(LoopCalls.NONE);
         handler.set(beforeStart(checks, schemas));
         checks.detach().ifPresent(api -> api.storage().caches().expireWatches());
         close();
@@ -270,7 +276,7 @@ public final class GatewayServer implements AutoCloseable {
         handler.set(FrontProxyHandler.around(chain, settings.trust().proxyHeaders()));
         // Only now, because the port would otherwise report ready while it refuses all else.
         checks.attach(api);
-        keysServed.countDown();
+        keyServing.served().countDown();
 
         api.awaitReady();
         ready.set(true);
@@ -350,10 +356,20 @@ public final class GatewayServer implements AutoCloseable {
                         programRoutes.beside(
                                 KeyApi.describedBeside(
                                         console.map(each -> each.beside(routes)).orElse(routes))));
-        Handler filtered = keys.before(objects, filters, parts, schemas);
+        KeyApi.Port filtered =
+                keys.before(
+                        objects,
+                        filters,
+                        parts,
+                        api.context(),
+                        FrontProxyHandler.of(settings.trust().proxyHeaders()),
+                        extension.interceptor().isPresent()
+                                || extension.resetParticipant().isPresent());
+        keyServing.calls().set(filtered.calls());
         Handler chain =
                 programRoutes.before(
-                        filtered, own -> HandlerChain.audited(own, _ -> {}, parts, writer));
+                        filtered.handler(),
+                        own -> HandlerChain.audited(own, _ -> {}, parts, writer));
         return console.map(each ->
                         each.before(
                                 chain,
@@ -411,7 +427,7 @@ public final class GatewayServer implements AutoCloseable {
                         ready.getAndSet(false)
                                 ? settings.serving().shutdown().delay()
                                 : Duration.ZERO);
-        keysServed.countDown();
+        keyServing.served().countDown();
         try {
             port.close();
         } finally {

@@ -6,7 +6,9 @@ import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.controller.ResourceQuotaController;
 import io.leme.gateway.controller.apiserver.IdentityLease;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.Request;
 import io.leme.gateway.http.filter.HandlerChain;
+import io.leme.gateway.http.filter.KeptDecisions;
 import io.leme.gateway.keys.KeyApi;
 import io.leme.gateway.keys.grpc.Gateways;
 import io.leme.gateway.keys.space.KeyFilters;
@@ -14,20 +16,32 @@ import io.leme.gateway.keys.space.KeyLimits;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.registry.CatalogLookup;
+import io.leme.gateway.registry.Resource;
+import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.workqueue.WorkGate;
+import io.leme.wire.space.Amounts;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
 /// Connects the keys of applications with the store of the namespaces.
 ///
 /// @param gateways as etcd's clients see them
-record KeyWiring(KeyApi api, Gateways gateways) {
+/// @param changes counts those that end a kept decision; empty if none may be kept
+record KeyWiring(KeyApi api, Gateways gateways, Optional<LongSupplier> changes) {
+    /// As long as a request waits for the store.
+    private static final Duration QUOTAS_WAIT = Duration.ofSeconds(10);
+
     /// Keys have connections of their own, so that the store shares itself between them and
     /// objects.
     static KeyWiring open(ServerSettings settings, ApiWiring wiring) {
@@ -52,6 +66,7 @@ record KeyWiring(KeyApi api, Gateways gateways) {
                         new GrpcSpaceWatches(connection.client()),
                         settings.store().prefix(),
                         catalog,
+                        limits(wiring),
                         oldest,
                         context.nanoTime(),
                         new SecureRandom());
@@ -80,17 +95,52 @@ record KeyWiring(KeyApi api, Gateways gateways) {
                         () ->
                                 lookup.namespace("kube-system")
                                         .map(each -> ObjectMeta.of(each).uid())
-                                        .orElse("")));
+                                        .orElse("")),
+                wiring.access()
+                        .authorization()
+                        .changes()
+                        .map(roles -> withAccounts(roles, wiring)));
     }
 
-    /// Takes the requests for keys, and passes the others on.
-    ///
+    private static Function<String, Amounts> limits(ApiWiring wiring) {
+        var limits = new KeyLimits();
+        ResourceInformer quotas = follow("resourcequotas", limits, wiring);
+        return namespace -> {
+            if (!quotas.isSynced() && !ResourceInformer.awaitAll(List.of(quotas), QUOTAS_WAIT)) {
+                throw ApiErrors.retryLater("the quotas have not been read yet");
+            }
+            return limits.of(namespace);
+        };
+    }
+
+    private static LongSupplier withAccounts(LongSupplier roles, ApiWiring wiring) {
+        ResourceInformer accounts =
+                follow("serviceaccounts", ResourceInformer.Listener.NONE, wiring);
+        return () -> roles.getAsLong() + accounts.changes();
+    }
+
+    private static ResourceInformer follow(
+            String plural, ResourceInformer.Listener listener, ApiWiring wiring) {
+        Resource resource =
+                wiring.registry()
+                        .catalog()
+                        .get()
+                        .find(new GroupVersionResource("", "v1", plural))
+                        .orElseThrow();
+        return wiring.context().closer().add(ResourceInformer.start(resource, listener));
+    }
+
     /// @param filters builds the full chain around a handler
-    Handler before(
+    /// @param front does to a request what the port does before the handler
+    /// @param intercepted whether every request has to reach the filters
+    KeyApi.Port before(
             Handler others,
             UnaryOperator<Handler> filters,
             HandlerChain.Parts parts,
-            KindSchemas schemas) {
+            WiringContext context,
+            UnaryOperator<Request> front,
+            boolean intercepted) {
+        KindSchemas schemas = context.schemas();
         var writer = new ProtobufWriter(schemas.builtIn());
         return api.before(
                 others,
@@ -100,6 +150,15 @@ record KeyWiring(KeyApi api, Gateways gateways) {
                         handler -> HandlerChain.authenticated(handler, parts, writer),
                         handler -> HandlerChain.recheck(handler, parts, schemas.features())),
                 gateways,
-                parts.rules()::isConfirmed);
+                parts.rules()::isConfirmed,
+                changes.filter(_ -> !intercepted)
+                        .map(each ->
+                                new KeptDecisions(
+                                        parts,
+                                        schemas.features(),
+                                        context.metrics(),
+                                        each,
+                                        context.nanoTime())),
+                front);
     }
 }

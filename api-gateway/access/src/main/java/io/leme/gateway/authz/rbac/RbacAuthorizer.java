@@ -62,6 +62,15 @@ public final class RbacAuthorizer implements Authorizer, AutoCloseable {
         informers.add(ResourceInformer.start(catalog.find(kind).orElseThrow(), listener));
     }
 
+    /// The number of changes of roles and bindings that are in effect.
+    public long changes() {
+        long changes = 0;
+        for (ResourceInformer each : informers) {
+            changes += each.changes();
+        }
+        return changes;
+    }
+
     @Override
     public void close() {
         informers.forEach(ResourceInformer::close);

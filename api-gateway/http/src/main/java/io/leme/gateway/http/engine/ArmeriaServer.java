@@ -63,7 +63,7 @@ public final class ArmeriaServer implements AutoCloseable {
 
     /// The bytes that a request may send before its body is read. The window of a connection has
     /// room for all its streams, so that those that wait for memory don't block the others.
-    private static final int WINDOW_BYTES = 64 * 1024;
+    static final int WINDOW_BYTES = 64 * 1024;
 
     /// The memory of an idle connection, with its state of TLS.
     private static final int CONNECTION_BYTES = 32 * 1024;
@@ -147,7 +147,7 @@ public final class ArmeriaServer implements AutoCloseable {
             if (!keys.isServed()) {
                 pipeline.addFirst(new PrefaceDelay(keys));
             }
-            tls.install(pipeline);
+            tls.install(pipeline, new KeyTargets(service::serveOnLoop));
         });
         configure(builder, service, eventLoops);
         configure(builder, serving.connections());

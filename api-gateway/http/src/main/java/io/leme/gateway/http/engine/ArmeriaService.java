@@ -31,6 +31,7 @@ import io.leme.machinery.memory.RequestPool;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.List;
@@ -54,7 +55,7 @@ final class ArmeriaService implements HttpService {
     private static final Logger LOG = LoggerFactory.getLogger(ArmeriaService.class);
 
     /// A response up to this size goes into the socket's buffer, and is not waited for.
-    private static final int SMALL_RESPONSE_BYTES = 16 * 1024;
+    static final int SMALL_RESPONSE_BYTES = 16 * 1024;
 
     private static final CompletableFuture<?> SENT = CompletableFuture.completedFuture(null);
 
@@ -88,7 +89,7 @@ final class ArmeriaService implements HttpService {
     @Override
     public HttpResponse serve(ServiceRequestContext context, HttpRequest request) {
         Channel channel = context.log().partial().channel();
-        if (channel != null) {
+        if (channel != null && !keys.isServed()) {
             PrefaceDelay.end(channel);
         }
         if (context.sessionProtocol().isMultiplex() && !admitHttp2(context)) {
@@ -163,6 +164,18 @@ final class ArmeriaService implements HttpService {
         return type == WebSocketService.class
                 ? type.cast(webSockets.service())
                 : HttpService.super.as(type);
+    }
+
+    /// Adds the path for calls without a thread to a connection that speaks HTTP/2. Only this
+    /// service refuses that protocol, and ends connections by chance.
+    void serveOnLoop(ChannelHandlerContext http2) {
+        if (settings.connections().tls().http2() && settings.connections().goawayChance() == 0) {
+            new LoopCallRouter(
+                            http2,
+                            new LoopCallRouter.Port(
+                                    keys.calls()::get, drain, memory, keys.nanoTime()))
+                    .install();
+        }
     }
 
     /// Refuses new requests except for keys, ends all streams, and waits for the other requests.

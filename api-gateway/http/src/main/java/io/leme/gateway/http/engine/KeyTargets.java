@@ -11,6 +11,7 @@ import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /// Takes the targets of requests for keys past Armeria, which refuses `..` and escaped control
@@ -26,6 +27,13 @@ final class KeyTargets extends ChannelInboundHandlerAdapter {
 
     /// Armeria chooses the protocol by so many bytes, and adds its decoder then.
     private int undecidedBytes = Integer.BYTES;
+
+    private final Consumer<ChannelHandlerContext> onHttp2;
+
+    /// @param onHttp2 gets the context of Armeria's handler, if the connection speaks HTTP/2
+    KeyTargets(Consumer<ChannelHandlerContext> onHttp2) {
+        this.onHttp2 = onHttp2;
+    }
 
     /// The target as the client has sent it.
     static String unwrapped(String target) {
@@ -56,10 +64,11 @@ final class KeyTargets extends ChannelInboundHandlerAdapter {
         context.fireChannelRead(bytes);
     }
 
-    private static void install(ChannelPipeline pipeline) {
+    private void install(ChannelPipeline pipeline) {
         Http2ConnectionHandler http2 = pipeline.get(Http2ConnectionHandler.class);
         if (http2 != null) {
             http2.decoder().frameListener(new OfHttp2(http2.decoder().frameListener()));
+            onHttp2.accept(pipeline.context(http2));
             return;
         }
         pipeline.toMap()

@@ -60,14 +60,16 @@ final class TlsTermination {
     ///
     /// Armeria flushes the header and the body of a response, and each of the responses that are
     /// ready. They are encrypted and sent together, when the event loop has written all of them.
-    void install(ChannelPipeline pipeline) {
+    ///
+    /// @param next gets the plaintext
+    void install(ChannelPipeline pipeline, ChannelHandler next) {
         pipeline.addFirst(
                 new PlainHttpResponder(),
                 handler(pipeline.channel()),
                 new HandshakeFailureHandler(),
                 new FlushConsolidationHandler(
                         FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true),
-                new KeyTargets());
+                next);
     }
 
     private ChannelHandler handler(Channel channel) {
@@ -83,8 +85,11 @@ final class TlsTermination {
     /// The certificates that the client of a request has presented; empty without.
     static List<X509Certificate> clientCertificates(RequestContext request) {
         Channel channel = request.log().partial().channel();
-        @Nullable SslHandler tls =
-                channel == null ? null : channel.pipeline().get(SslHandler.class);
+        return channel == null ? List.of() : clientCertificates(channel);
+    }
+
+    static List<X509Certificate> clientCertificates(Channel channel) {
+        @Nullable SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls == null) {
             return List.of();
         }

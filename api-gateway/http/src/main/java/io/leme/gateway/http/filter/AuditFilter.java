@@ -112,7 +112,7 @@ record AuditFilter(AuditTrail trail) {
         };
     }
 
-    private static AuditedRequest describe(Exchange exchange) {
+    static AuditedRequest describe(Exchange exchange) {
         Request request = exchange.request();
         RequestInfo info = exchange.info();
         Optional<AuditedObject> object =

@@ -3,6 +3,7 @@ package io.leme.gateway.http.filter;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.Request;
 import io.leme.machinery.meta.RandomUuid;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,10 +21,20 @@ public record AuditIdFilter(InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger("io.leme.audit");
     private static final int LONGEST_ID = 64;
 
+    /// Whether a request has an ID of its own, or is logged.
+    static boolean isNeededFor(Request request) {
+        return LOG.isDebugEnabled() || !request.header(AUDIT_ID).isEmpty();
+    }
+
+    /// A new ID.
+    public static String random() {
+        return RandomUuid.of(ThreadLocalRandom.current()).toString();
+    }
+
     public Reply handle(Exchange exchange, Handler next) {
         String sent = exchange.request().header(AUDIT_ID);
         boolean usable = !sent.isEmpty() && sent.length() <= LONGEST_ID;
-        String id = usable ? sent : RandomUuid.of(ThreadLocalRandom.current()).toString();
+        String id = usable ? sent : random();
         exchange.setAuditId(id);
         Reply reply = LOG.isDebugEnabled() ? logged(exchange, next) : next.handle(exchange);
         return reply.with(AUDIT_ID, id);

@@ -4,7 +4,6 @@ import io.leme.gateway.authn.Credentials;
 import io.leme.gateway.config.ProxyHeaders;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Handler;
-import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.machinery.meta.User;
 import java.util.ArrayList;
@@ -12,40 +11,45 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /// Moves the header fields of a front proxy into the credentials of a request, where authentication
 /// decides whether they count. No later handler sees them, so they reach no backend.
-public final class FrontProxyHandler implements Handler {
+public final class FrontProxyHandler {
     private final ProxyHeaders headers;
-    private final Handler next;
 
-    private FrontProxyHandler(ProxyHeaders headers, Handler next) {
+    private FrontProxyHandler(ProxyHeaders headers) {
         this.headers =
                 new ProxyHeaders(
                         lowerCase(headers.user()),
                         lowerCase(headers.uid()),
                         lowerCase(headers.groups()),
                         lowerCase(headers.extraPrefixes()));
-        this.next = next;
     }
 
     public static Handler around(Handler next, ProxyHeaders headers) {
-        return headers.equals(ProxyHeaders.NONE) ? next : new FrontProxyHandler(headers, next);
+        UnaryOperator<Request> moved = of(headers);
+        return headers.equals(ProxyHeaders.NONE)
+                ? next
+                : exchange -> next.handle(new Exchange(moved.apply(exchange.request())));
+    }
+
+    /// Turns a request into the one that later handlers see.
+    public static UnaryOperator<Request> of(ProxyHeaders headers) {
+        return new FrontProxyHandler(headers)::moved;
     }
 
     private static List<String> lowerCase(List<String> names) {
         return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
     }
 
-    @Override
-    public Reply handle(Exchange exchange) {
-        Request request = exchange.request();
+    private Request moved(Request request) {
         String name = first(request, headers.user());
         Credentials credentials =
                 name.isEmpty()
                         ? request.credentials()
                         : request.credentials().speakingFor(user(name, request));
-        return next.handle(new Exchange(request.withCredentials(credentials, this::isOfProxy)));
+        return request.withCredentials(credentials, this::isOfProxy);
     }
 
     private boolean isOfProxy(String field) {

@@ -44,7 +44,7 @@ record MetricsFilter(RequestMetrics metrics, InstantSource clock) implements Fil
         RequestMeters meters =
                 metrics.of(
                         exchange.isServed()
-                                ? labels(info)
+                                ? labels(info, !info.name().isEmpty())
                                 : RequestMetrics.Labels.unknown(verb(info)));
         boolean dryRun = !request.query().text("dryRun").isEmpty();
         meters.count(reply.code(), dryRun);
@@ -58,9 +58,9 @@ record MetricsFilter(RequestMetrics metrics, InstantSource clock) implements Fil
         return reply;
     }
 
-    private static RequestMetrics.Labels labels(RequestInfo.OfResource info) {
+    static RequestMetrics.Labels labels(RequestInfo.OfResource info, boolean named) {
         String scope;
-        if (!info.name().isEmpty()) {
+        if (named) {
             scope = "resource";
         } else {
             scope = info.namespace().isEmpty() ? "cluster" : "namespace";

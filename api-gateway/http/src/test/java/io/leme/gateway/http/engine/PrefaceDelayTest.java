@@ -24,7 +24,8 @@ class PrefaceDelayTest {
     @Test
     void aClientThatWaitsForThePrefaceWaitsForTheStartAndProbesDoNot(@TempDir Path folder)
             throws Exception {
-        var keys = new KeyServing(_ -> true, new CountDownLatch(1));
+        var keys =
+                new KeyServing(_ -> true, new CountDownLatch(1), KeyServing.NONE.calls(), () -> 0);
         try (var port =
                         TestPort.open(
                                 0,

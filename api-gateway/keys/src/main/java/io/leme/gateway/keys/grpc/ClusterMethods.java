@@ -51,7 +51,7 @@ record ClusterMethods(Gateways gateways, GatewayHeaders headers) {
     /// The size and the quota are those of the namespace.
     StatusResponse status(NamespaceKeys keys) {
         ResponseHeader header = headers.at(keys.revision());
-        long bytes = keys.usage().bytes();
+        long bytes = keys.usage().getBytes();
         return StatusResponse.newBuilder()
                 .setHeader(header)
                 .setVersion(VersionHandler.ETCD_VERSION)
@@ -61,7 +61,7 @@ record ClusterMethods(Gateways gateways, GatewayHeaders headers) {
                 .setRaftAppliedIndex(header.getRevision())
                 .setDbSize(bytes)
                 .setDbSizeInUse(bytes)
-                .setDbSizeQuota(keys.limits().bytes())
+                .setDbSizeQuota(keys.limits().getBytes())
                 .build();
     }
 

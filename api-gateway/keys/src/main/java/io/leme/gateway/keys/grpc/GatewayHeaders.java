@@ -30,6 +30,11 @@ final class GatewayHeaders {
                 >>> 1;
     }
 
+    /// Whether [#at] never waits.
+    boolean knowCluster() {
+        return clusterId != 0;
+    }
+
     /// Never fails, because the write that it reports has happened. Clients take 0 for an unknown
     /// cluster.
     ResponseHeader at(long revision) {

@@ -7,6 +7,7 @@ import com.google.protobuf.GeneratedMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import com.google.protobuf.WireFormat;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorReason;
@@ -67,13 +68,14 @@ final class GrpcFrames {
             throw KeyErrors.rejected(
                     ErrorCode.INTERNAL, "grpc: the request must have one whole message");
         }
-        if (body.length > SMALL) {
-            RequestMemory.charge((long) COPIES * body.length);
-        }
-        if (parser.equals(TxnRequest.parser())) {
-            RequestMemory.charge(txnParts(body) * 512L);
-        }
-        return parse(parser, body, PREFIX_BYTES, body.length - PREFIX_BYTES);
+        RequestMemory.charge(cost(body, parser));
+        return parse(parser, body);
+    }
+
+    /// The memory that a whole message with its prefix takes when it is parsed.
+    static long cost(byte[] body, Parser<?> parser) {
+        return (long) COPIES * body.length
+                + (parser.equals(TxnRequest.parser()) ? txnParts(body) * 512L : 0);
     }
 
     /// The length of the message whose prefix is at an offset.
@@ -89,11 +91,22 @@ final class GrpcFrames {
         return length;
     }
 
-    /// Drops unknown fields, because one of a later etcd might name a key.
+    /// @param whole one message with its prefix
+    static <T extends GeneratedMessage> T parse(Parser<T> parser, byte[] whole) {
+        return parse(parser, whole, PREFIX_BYTES, whole.length - PREFIX_BYTES);
+    }
+
+    /// Drops unknown fields, because one of a later etcd might name a key. The message shares the
+    /// bytes.
     static <T extends GeneratedMessage> T parse(
             Parser<T> parser, byte[] bytes, int offset, int length) {
+        CodedInputStream input =
+                UnsafeByteOperations.unsafeWrap(bytes, offset, length).newCodedInput();
+        input.enableAliasing(true);
         try {
-            return DiscardUnknownFieldsParser.wrap(parser).parseFrom(bytes, offset, length);
+            T message = DiscardUnknownFieldsParser.wrap(parser).parseFrom(input);
+            input.checkLastTagWas(0);
+            return message;
         } catch (InvalidProtocolBufferException _) {
             throw malformed();
         }

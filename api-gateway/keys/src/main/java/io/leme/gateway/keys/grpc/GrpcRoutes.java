@@ -6,10 +6,14 @@ import io.leme.client.error.StoreException;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.GrpcProtocol;
 import io.leme.gateway.http.Handler;
+import io.leme.gateway.http.LoopCalls;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
+import io.leme.gateway.http.filter.KeptDecisions;
 import io.leme.gateway.keys.space.KeyFilters;
 import io.leme.gateway.keys.space.KeyRight;
+import io.leme.gateway.keys.space.KeySpaces;
+import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
@@ -21,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /// Selects the method of a gRPC call, and its namespace.
 public final class GrpcRoutes implements Handler {
@@ -33,6 +39,7 @@ public final class GrpcRoutes implements Handler {
             "etcdserver: authentication failed, invalid user ID or password";
 
     private final KeyFilters filters;
+    private final GatewayHeaders headers;
     private final ClusterMethods cluster;
     private final HealthMethods health;
     private final Map<String, GrpcMethod> methods = new HashMap<>();
@@ -40,7 +47,7 @@ public final class GrpcRoutes implements Handler {
     /// @param isHealthy whether the gateway is in touch with its store; may wait briefly
     public GrpcRoutes(KeyFilters filters, Gateways gateways, BooleanSupplier isHealthy) {
         this.health = new HealthMethods(isHealthy);
-        var headers = new GatewayHeaders(gateways);
+        this.headers = new GatewayHeaders(gateways);
         this.filters = filters;
         this.cluster = new ClusterMethods(gateways, headers);
         new KeyMethods(headers).addTo(methods);
@@ -51,6 +58,25 @@ public final class GrpcRoutes implements Handler {
                         StatusRequest.parser(),
                         KeyRight.GET,
                         (_, keys, _) -> cluster.status(keys)));
+    }
+
+    /// The calls that need no thread once their caller is known.
+    ///
+    /// @param front does to a request what the port does before the filters
+    public LoopCalls onLoop(
+            KeySpaces spaces,
+            KeptDecisions decisions,
+            UnaryOperator<Request> front,
+            SpaceContext context) {
+        var callers = new KnownCallers(filters, spaces, decisions, front, context);
+        Map<String, Function<byte[], LoopRequest>> decoders = new KeyMethods(headers).onLoop();
+        return (path, head) -> {
+            Function<byte[], LoopRequest> decoder = decoders.get(path);
+            // The first header of a response reads an object.
+            KnownCallers.Caller caller =
+                    decoder == null || !headers.knowCluster() ? null : callers.find(head.get());
+            return decoder == null || caller == null ? null : new LoopWork(caller, decoder);
+        };
     }
 
     public static boolean isFor(Request request) {

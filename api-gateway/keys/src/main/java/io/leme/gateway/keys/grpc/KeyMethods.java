@@ -37,6 +37,7 @@ import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -77,6 +78,59 @@ record KeyMethods(GatewayHeaders headers) {
         all.put("/lemepb.History/Changes", unary(ChangesRequest.parser(), LIST, this::changes));
     }
 
+    /// The decoders of the methods that can be served without a thread, by their paths.
+    Map<String, Function<byte[], LoopRequest>> onLoop() {
+        return Map.of(
+                KV + "Range", operationOnLoop(RangeRequest.parser(), Operations::of, this::range),
+                KV + "Put", operationOnLoop(PutRequest.parser(), Operations::of, this::put),
+                KV + "DeleteRange",
+                        operationOnLoop(DeleteRangeRequest.parser(), Operations::of, this::delete),
+                KV + "Txn", operationOnLoop(TxnRequest.parser(), Operations::of, this::txn),
+                LEASE + "LeaseGrant",
+                        message -> {
+                            LeaseGrantRequest request =
+                                    GrpcFrames.parse(LeaseGrantRequest.parser(), message);
+                            return new LoopRequest(
+                                    List.of(UPDATE),
+                                    message.length,
+                                    (keys, sender) ->
+                                            keys.leases()
+                                                    .grant(request, sender)
+                                                    .thenApply(headers::completed));
+                        },
+                LEASE + "LeaseRevoke",
+                        message -> {
+                            long id =
+                                    GrpcFrames.parse(LeaseRevokeRequest.parser(), message).getID();
+                            return new LoopRequest(
+                                    List.of(DELETE),
+                                    message.length,
+                                    (keys, sender) ->
+                                            keys.leases()
+                                                    .revoke(id, sender)
+                                                    .thenApply(this::revoked));
+                        });
+    }
+
+    private <T extends GeneratedMessage> Function<byte[], LoopRequest> operationOnLoop(
+            Parser<T> parser,
+            Function<T, RequestOp> convert,
+            BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
+        return message -> {
+            long bytes = GrpcFrames.cost(message, parser);
+            RequestOp operation = convert.apply(GrpcFrames.parse(parser, message));
+            return new LoopRequest(
+                    KeyRight.of(operation),
+                    bytes,
+                    (keys, sender) ->
+                            keys.start(operation, sender)
+                                    .thenApply(result ->
+                                            response.apply(
+                                                    result.response(),
+                                                    headers.at(result.revision()))));
+        };
+    }
+
     private RangeResponse range(ResponseOp response, ResponseHeader header) {
         return response.getResponseRange().toBuilder().setHeader(header).build();
     }
@@ -103,7 +157,10 @@ record KeyMethods(GatewayHeaders headers) {
     }
 
     private MessageLite revoke(LeaseRevokeRequest request, NamespaceKeys keys, KeyCaller caller) {
-        long revision = keys.leases().revoke(request.getID(), caller);
+        return revoked(keys.leases().revoke(request.getID(), caller));
+    }
+
+    private MessageLite revoked(long revision) {
         return LeaseRevokeResponse.newBuilder().setHeader(headers.at(revision)).build();
     }
 

@@ -1,17 +1,25 @@
 package io.leme.gateway.keys.space;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.leme.gateway.keys.store.KeyAmounts;
-import io.leme.machinery.codec.ApiObject;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.gateway.registry.ResourceInformer;
+import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.format.Quantity;
+import io.leme.wire.space.Amounts;
 import java.math.BigDecimal;
-import java.util.List;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
-/// The limits of a namespace, and their names in a `ResourceQuota`.
-public final class KeyLimits {
+/// The limits of all namespaces, and their names in a `ResourceQuota`.
+///
+/// Threads: one follows the quotas, and any may ask.
+public final class KeyLimits implements ResourceInformer.Listener {
     /// Each holds unless a quota of the namespace names it.
-    static final KeyAmounts DEFAULT = new KeyAmounts(1_000_000, 256L << 20, 10_000);
+    public static final Amounts DEFAULT =
+            Amounts.newBuilder().setKeys(1_000_000).setBytes(256L << 20).setLeases(10_000).build();
 
     static final String KEYS = "count/keys.kv.leme.io";
     static final String BYTES = "kv.leme.io/bytes";
@@ -20,7 +28,39 @@ public final class KeyLimits {
     /// Sums of limits do not overflow.
     private static final BigDecimal GREATEST = BigDecimal.valueOf(1L << 56);
 
-    private KeyLimits() {}
+    private final Map<String, Map<String, ObjectNode>> quotas = new HashMap<>();
+    private final Map<String, Amounts> limits = new ConcurrentHashMap<>();
+
+    /// Never waits.
+    public Amounts of(String namespace) {
+        return limits.getOrDefault(namespace, DEFAULT);
+    }
+
+    @Override
+    public void put(NamespacedName name, ObjectNode quota) {
+        boolean counts =
+                quota.path("spec")
+                        .path("hard")
+                        .propertyStream()
+                        .anyMatch(each -> isName(each.getKey()));
+        if (counts) {
+            quotas.computeIfAbsent(name.namespace(), _ -> new HashMap<>()).put(name.name(), quota);
+            update(name.namespace());
+        } else {
+            remove(name);
+        }
+    }
+
+    @Override
+    public void remove(NamespacedName name) {
+        quotas.computeIfPresent(
+                name.namespace(),
+                (_, all) -> {
+                    all.remove(name.name());
+                    return all.isEmpty() ? null : all;
+                });
+        update(name.namespace());
+    }
 
     /// Whether a resource of a quota is one of keys.
     public static boolean isName(String resource) {
@@ -28,23 +68,37 @@ public final class KeyLimits {
     }
 
     /// The amounts by their names.
-    static Map<String, Long> named(KeyAmounts usage) {
-        return Map.of(KEYS, usage.keys(), BYTES, usage.bytes(), LEASES, usage.leases());
+    static Map<String, Long> named(Amounts usage) {
+        return Map.of(KEYS, usage.getKeys(), BYTES, usage.getBytes(), LEASES, usage.getLeases());
     }
 
-    /// The lowest limits of the quotas. One with scopes is for pods or claims, and does not count.
-    static KeyAmounts of(List<ApiObject> quotas) {
-        return quotas.isEmpty()
-                ? DEFAULT
-                : new KeyAmounts(
-                        lowest(quotas, KEYS, DEFAULT.keys()),
-                        lowest(quotas, BYTES, DEFAULT.bytes()),
-                        lowest(quotas, LEASES, DEFAULT.leases()));
+    /// A refusal of the store in the terms of quotas; other failures are returned unchanged.
+    static Throwable explain(Throwable failure, String namespace) {
+        return KeyErrors.inQuotaTerms(
+                failure,
+                namespace,
+                amount -> amount.equals("keys") ? KEYS : amount.equals("bytes") ? BYTES : LEASES);
     }
 
-    private static long lowest(List<ApiObject> quotas, String name, long otherwise) {
+    private void update(String namespace) {
+        Map<String, ObjectNode> all = quotas.get(namespace);
+        if (all == null) {
+            limits.remove(namespace);
+            return;
+        }
+        limits.put(
+                namespace,
+                Amounts.newBuilder()
+                        .setKeys(lowest(all.values(), KEYS, DEFAULT.getKeys()))
+                        .setBytes(lowest(all.values(), BYTES, DEFAULT.getBytes()))
+                        .setLeases(lowest(all.values(), LEASES, DEFAULT.getLeases()))
+                        .build());
+    }
+
+    /// A quota with scopes is for pods or claims, and does not count.
+    private static long lowest(Collection<ObjectNode> quotas, String name, long otherwise) {
         return quotas.stream()
-                .map(quota -> quota.tree().path("spec"))
+                .map(quota -> quota.path("spec"))
                 .filter(spec ->
                         spec.path("scopes").isEmpty()
                                 && spec.path("scopeSelector").path("matchExpressions").isEmpty())

@@ -10,6 +10,7 @@ import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.clock.WaitLimit;
 import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
@@ -119,7 +120,10 @@ public final class KeyLock {
         Author author = caller.author();
         Cleanup.untilDone(
                 "leave the queue of a lock",
-                () -> keys.context().store().txn(stored.getRequestTxn(), stored, author));
+                () ->
+                        keys.context()
+                                .store()
+                                .write(KVGrpc.getTxnMethod(), stored.getRequestTxn(), author));
     }
 
     /// Waits until a key is the oldest. A call that fails or gives up leaves the queue.

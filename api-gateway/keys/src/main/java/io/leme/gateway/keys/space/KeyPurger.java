@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.registry.ResourceInformer;
@@ -128,7 +129,9 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
             if (uid.equals(SEARCH)) {
                 search();
                 queue.addAfter(SEARCH, SEARCH_INTERVAL);
-            } else if ((isMarked(uid) || mark(uid)) && !uids.containsValue(uid)) {
+            } else if (context.hasSpaces()
+                    && (isMarked(uid) || mark(uid))
+                    && !uids.containsValue(uid)) {
                 purge(uid);
             }
             return true;
@@ -152,7 +155,15 @@ public final class KeyPurger implements ResourceInformer.Listener, AutoCloseable
                 found = store.range(request.build())) {
             ByteString key = found.getKvs(0).getKey();
             Optional<String> uid = SpaceLayout.uidOf(context.root(), key);
-            uid.filter(each -> existing.contains(each) || isMarked(each)).ifPresent(this::enqueue);
+            Optional<String> own = uid.filter(each -> existing.contains(each) || isMarked(each));
+            if (own.isPresent() && !context.hasSpaces()) {
+                LOG.warn(
+                        "The keys below {} stay, but are not served: {}",
+                        context.root(),
+                        KeyErrors.NO_SPACES);
+                return;
+            }
+            own.ifPresent(this::enqueue);
             request.setKey(
                     uid.map(each ->
                                     SpaceLayout.endOf(

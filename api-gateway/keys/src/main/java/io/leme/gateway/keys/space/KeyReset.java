@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
-import io.leme.client.grpc.convert.ByteStringConverter;
 import io.leme.client.kv.ByteSequence;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.meta.option.ListOptions;
@@ -35,7 +34,7 @@ public record KeyReset(SpaceContext context, KeySpaces spaces) {
     /// @return false for a key outside of their spaces, which may be another program's, and stays
     public boolean prepare(
             Set<String> uids, ByteSequence key, io.leme.client.kv.@Nullable KeyValue saved) {
-        ByteString stored = ByteStringConverter.toWire(key);
+        ByteString stored = ByteString.copyFrom(key.asByteBuffer());
         Optional<String> uid = SpaceLayout.uidOf(root(), stored).filter(uids::contains);
         if (uid.isPresent() && stored.startsWith(new SpaceLayout(root(), uid.get()).leases())) {
             prepareLease(key, saved);

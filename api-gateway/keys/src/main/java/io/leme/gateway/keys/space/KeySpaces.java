@@ -1,15 +1,14 @@
 package io.leme.gateway.keys.space;
 
+import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
-import io.leme.gateway.keys.store.KeyAmounts;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
-import io.leme.wire.rpc.MaintenanceGrpc;
-import io.leme.wire.rpc.StatusRequest;
+import io.leme.wire.space.Amounts;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,22 +21,18 @@ import java.util.function.Function;
 public final class KeySpaces implements AutoCloseable {
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(3);
 
-    /// As long as [ByteRate] remembers.
     private static final long IDLE_NANOS = Duration.ofMinutes(10).toNanos();
 
     private final SpaceContext context;
     private final Consumer<String> onChange;
     private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
     private final PeriodicTask sweeps;
-    private final StoreRoom room;
+    private final PeriodicTask readings;
     private final RewindWatch rewind;
 
     private static final class InUse {
         private final NamespaceKeys keys;
         private volatile long usedNanos;
-
-        /// Belongs to the thread that sweeps.
-        private KeyAmounts reported = KeyAmounts.NONE;
 
         InUse(NamespaceKeys keys, long usedNanos) {
             this.keys = keys;
@@ -49,20 +44,13 @@ public final class KeySpaces implements AutoCloseable {
     public KeySpaces(SpaceContext context, Consumer<String> onChange) {
         this.context = context;
         this.onChange = onChange;
-        this.room =
-                new StoreRoom(
-                        () ->
-                                context.store()
-                                        .read(
-                                                MaintenanceGrpc.getStatusMethod(),
-                                                StatusRequest.getDefaultInstance()),
-                        context.nanoTime());
         this.rewind =
                 new RewindWatch(
                         context,
                         () ->
                                 spaces.forEach(
                                         (name, each) -> drop(name, each, RewindWatch.expired())));
+        this.readings = PeriodicTask.start("key-usage", SWEEP_INTERVAL, this::readAgain);
         this.sweeps = PeriodicTask.start("key-spaces", SWEEP_INTERVAL, this::sweep);
     }
 
@@ -87,7 +75,10 @@ public final class KeySpaces implements AutoCloseable {
     /// @throws ApiException if it can't be counted
     public Map<String, Long> usage(String namespace) {
         try {
-            return KeyLimits.named(with(namespace, NamespaceKeys::usage));
+            return KeyLimits.named(
+                    context.hasSpaces()
+                            ? with(namespace, NamespaceKeys::usage)
+                            : Amounts.getDefaultInstance());
         } catch (StoreException failure) {
             throw KeyErrors.status(failure);
         }
@@ -114,6 +105,10 @@ public final class KeySpaces implements AutoCloseable {
             known = null;
         }
         if (known == null) {
+            if (!context.hasSpaces()) {
+                throw KeyErrors.rejected(
+                        ErrorCode.UNIMPLEMENTED, "etcdserver: " + KeyErrors.NO_SPACES);
+            }
             ApiObject namespace = context.namespace(name);
             rewind.start();
             known =
@@ -121,8 +116,7 @@ public final class KeySpaces implements AutoCloseable {
                             name,
                             _ ->
                                     new InUse(
-                                            new NamespaceKeys(
-                                                    context, namespace, room, rewind::hasSeen),
+                                            new NamespaceKeys(context, namespace, rewind::hasSeen),
                                             now));
         }
         known.usedNanos = now;
@@ -138,22 +132,24 @@ public final class KeySpaces implements AutoCloseable {
                 return;
             }
             each.keys.confirmCalls();
-            // Another gateway's reset or an operator may have replaced the offset.
-            each.keys.translation().leases().forget();
-            each.keys
-                    .feed()
-                    .known()
-                    .filter(usage -> !usage.equals(each.reported))
-                    .ifPresent(usage -> {
-                        each.reported = usage;
-                        onChange.accept(name);
-                    });
         });
         if (spaces.isEmpty()) {
             rewind.close();
         } else {
             rewind.start();
         }
+    }
+
+    /// Apart from the sweeps, because it may wait for the store.
+    private void readAgain() {
+        spaces.forEach((name, each) -> {
+            // Another gateway's reset or an operator may have replaced the offset.
+            long idleNanos = context.nanoTime().getAsLong() - each.usedNanos;
+            each.keys.translation().leases().renew(idleNanos < SWEEP_INTERVAL.toNanos());
+            if (each.keys.hasNewUsage()) {
+                onChange.accept(name);
+            }
+        });
     }
 
     /// Another key space may have the name by now, which clients find when they come back.
@@ -173,6 +169,7 @@ public final class KeySpaces implements AutoCloseable {
     @Override
     public void close() {
         sweeps.close();
+        readings.close();
         rewind.close();
         spaces.forEach(this::drop);
     }

@@ -1,45 +1,47 @@
 package io.leme.gateway.keys.space;
 
 import com.google.protobuf.ByteString;
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
-import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.Sender;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.rpc.Compare;
+import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
+import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Semaphore;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 
 /// Runs stored operations only while their namespace exists, by a comparison with the version of
 /// its object in the same transaction.
 ///
 /// Threads: any.
 final class NamespaceGuard {
-    /// Further calls wait, so that one namespace can't fill the queues of the store.
-    private static final int MAX_CALLS = 512;
-
-    /// Fewer for ranges that may have many keys, which the store reads in the order of their
-    /// arrival.
-    private static final int MAX_LISTS = 2;
+    /// The failure of work that has changed nothing, because the namespace has changed or a further
+    /// condition has failed.
+    static final StoreException UNMET =
+            new StoreException(
+                    ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "a condition has failed");
 
     private final SpaceContext context;
     private final String name;
     private final String uid;
-    private final Semaphore calls = new Semaphore(MAX_CALLS, true);
-    private final Semaphore lists = new Semaphore(MAX_LISTS, true);
-    private final SmallRanges small = new SmallRanges();
     private volatile State state;
     private volatile boolean ended;
 
@@ -85,12 +87,32 @@ final class NamespaceGuard {
     }
 
     Done run(RequestOp operation, Author author) {
+        return await(sender -> run(operation, List.of(), sender), author);
+    }
+
+    /// Does work on this thread, and again whenever it fails with [#UNMET].
+    <T> T await(Function<Sender, CompletableFuture<T>> work, Author author) {
         while (true) {
-            Optional<Done> done = attempt(operation, TxnRequest.getDefaultInstance(), author);
+            Optional<T> done = attempt(work, author);
             if (done.isPresent()) {
                 return done.get();
             }
         }
+    }
+
+    /// Does work on this thread.
+    ///
+    /// @return empty if it has failed with [#UNMET]
+    <T> Optional<T> attempt(Function<Sender, CompletableFuture<T>> work, Author author) {
+        try {
+            return Optional.of(work.apply(context.store().waiting(author)).join());
+        } catch (CompletionException failure) {
+            if (!UNMET.equals(failure.getCause())) {
+                throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
+            }
+        }
+        refresh();
+        return Optional.empty();
     }
 
     RangeResponse read(RangeRequest range) {
@@ -129,13 +151,16 @@ final class NamespaceGuard {
         }
     }
 
-    /// @param fence further conditions, and what to do with the operation if they hold
-    /// @return empty if nothing has run, because the namespace has changed or a condition has
-    ///   failed
-    Optional<Done> attempt(RequestOp operation, TxnRequest fence, Author author) {
+    /// The comparison that holds while the namespace is unchanged.
+    ///
+    /// @param adds whether the write may add to the namespace
+    Compare unchanged(boolean adds, Sender sender) {
         requireExisting();
         State known = state;
-        if (known.terminating() && Operations.any(operation, RequestOp::hasRequestPut)) {
+        if (known.terminating() && adds) {
+            if (!sender.mayWait()) {
+                throw KeyErrors.needsThread();
+            }
             refresh();
             requireExisting();
             throw ApiErrors.forbidden(
@@ -144,65 +169,37 @@ final class NamespaceGuard {
                     "unable to create new content in namespace %s because it is being terminated"
                             .formatted(name));
         }
-        TxnRequest guard = fence.toBuilder().addCompare(known.unchanged()).build();
-        Semaphore turns =
-                !Operations.isWrite(operation)
-                                && Operations.any(
-                                        operation,
-                                        each -> isList(each) && !small.has(each.getRequestRange()))
-                        ? lists
-                        : calls;
-        try {
-            turns.acquire();
-        } catch (InterruptedException _) {
-            throw KeyErrors.interrupted();
-        }
-        Optional<Done> done;
-        try {
-            done = send(guard, operation, author);
-        } finally {
-            turns.release();
-        }
-        if (done.isEmpty()) {
-            refresh();
-        }
-        return done;
+        return known.unchanged();
     }
 
-    private Optional<Done> send(TxnRequest guard, RequestOp operation, Author author) {
-        KeyCalls store = context.store();
-        if (isList(operation)) {
-            // The store limits what a transaction may read.
-            RangeResponse read = store.range(operation.getRequestRange());
-            small.note(operation.getRequestRange(), read);
-            var response = ResponseOp.newBuilder().setResponseRange(read).build();
-            return holds(guard, author)
-                    ? Optional.of(new Done(response, read.getHeader().getRevision()))
-                    : Optional.empty();
+    /// @param conditions have to hold beside the guard
+    CompletableFuture<Done> run(RequestOp operation, List<Compare> conditions, Sender sender) {
+        Compare unchanged = unchanged(Operations.any(operation, RequestOp::hasRequestPut), sender);
+        // The store limits what a transaction may read, and a nested one would pass the log. So the
+        // guard follows these reads.
+        if (isList(operation) || (operation.hasRequestTxn() && !Operations.isWrite(operation))) {
+            return unguarded(operation, sender)
+                    .thenCompose(read -> confirm(unchanged, read, true, sender));
         }
-        if (operation.hasRequestTxn() && !Operations.isWrite(operation)) {
-            // A nested transaction would pass the log, so the guard follows the read instead.
-            Done read = unguarded(operation, author);
-            return holds(guard, author) ? Optional.of(read) : Optional.empty();
-        }
-        try {
-            TxnResponse response =
-                    store.txn(guard.toBuilder().addSuccess(operation).build(), operation, author);
-            return response.getSucceeded()
-                    ? Optional.of(
-                            new Done(
-                                    response.getResponsesList().getLast(),
-                                    response.getHeader().getRevision()))
-                    : Optional.empty();
-        } catch (StoreException failure) {
-            if (!failure.is(ErrorReason.TOO_MANY_OPERATIONS) || !operation.hasRequestTxn()) {
-                throw failure;
-            }
-        }
-        // A nested transaction may have fewer operations than etcd's clients rely on, so the
-        // largest ones follow their guard. If the namespace ends in between, they count as made
-        // before that.
-        return holds(guard, author) ? Optional.of(unguarded(operation, author)) : Optional.empty();
+        var guard = TxnRequest.newBuilder().addCompare(unchanged).addAllCompare(conditions);
+        return guarded(guard.addSuccess(operation).build(), operation, sender)
+                .thenApply(response ->
+                        new Done(response.getResponses(0), response.getHeader().getRevision()))
+                .exceptionallyCompose(failure -> {
+                    if (!(KeyErrors.cause(failure) instanceof StoreException store
+                            && store.is(ErrorReason.TOO_MANY_OPERATIONS)
+                            && operation.hasRequestTxn())) {
+                        return CompletableFuture.failedFuture(failure);
+                    }
+                    // A nested transaction may have fewer operations than etcd's clients rely on,
+                    // so the largest ones follow their guard. If the namespace ends in between,
+                    // they count as made before that.
+                    TxnRequest alone = guard.clearSuccess().build();
+                    return sender.mayWait()
+                            ? guarded(alone, Operations.of(alone), sender)
+                                    .thenCompose(_ -> unguarded(operation, sender))
+                            : CompletableFuture.failedFuture(KeyErrors.needsThread());
+                });
     }
 
     private static boolean isList(RequestOp operation) {
@@ -210,15 +207,52 @@ final class NamespaceGuard {
         return !range.getRangeEnd().isEmpty() && range.getLimit() != 1;
     }
 
-    private boolean holds(TxnRequest guard, Author author) {
-        return context.store().txn(guard, Operations.of(guard), author).getSucceeded();
+    private CompletableFuture<TxnResponse> guarded(
+            TxnRequest guard, RequestOp operation, Sender sender) {
+        return context.store()
+                .txn(guard, operation, sender)
+                .thenCompose(response ->
+                        response.getSucceeded()
+                                ? CompletableFuture.completedFuture(response)
+                                : CompletableFuture.failedFuture(UNMET));
     }
 
-    private Done unguarded(RequestOp operation, Author author) {
-        TxnResponse response = context.store().txn(operation.getRequestTxn(), operation, author);
-        return new Done(
-                ResponseOp.newBuilder().setResponseTxn(response).build(),
-                response.getHeader().getRevision());
+    private CompletableFuture<Done> unguarded(RequestOp operation, Sender sender) {
+        var result = ResponseOp.newBuilder();
+        return operation.hasRequestRange()
+                ? sender.read(KVGrpc.getRangeMethod(), operation.getRequestRange())
+                        .thenApply(read ->
+                                new Done(
+                                        result.setResponseRange(read).build(),
+                                        read.getHeader().getRevision()))
+                : context.store()
+                        .txn(operation.getRequestTxn(), operation, sender)
+                        .thenApply(done ->
+                                new Done(
+                                        result.setResponseTxn(done).build(),
+                                        done.getHeader().getRevision()));
+    }
+
+    /// Checks the namespace at the revision of a read, or later. That takes no round of the quorum
+    /// while the same member answers.
+    private static CompletableFuture<Done> confirm(
+            Compare unchanged, Done read, boolean local, Sender sender) {
+        var request =
+                RangeRequest.newBuilder()
+                        .setKey(unchanged.getKey())
+                        .setKeysOnly(true)
+                        .setSerializable(local);
+        return sender.read(KVGrpc.getRangeMethod(), request.build())
+                .thenCompose(found -> {
+                    if (local && found.getHeader().getRevision() < read.revision()) {
+                        return confirm(unchanged, read, false, sender);
+                    }
+                    return found.getKvsCount() > 0
+                                    && found.getKvs(0).getModRevision()
+                                            == unchanged.getModRevision()
+                            ? CompletableFuture.completedFuture(read)
+                            : CompletableFuture.failedFuture(UNMET);
+                });
     }
 
     private void refresh() {

@@ -1,14 +1,14 @@
 package io.leme.gateway.keys.space;
 
 import io.leme.client.error.ErrorReason;
-import io.leme.gateway.keys.store.KeyAmounts;
+import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.KeyTranslation;
 import io.leme.gateway.keys.store.LeaseIds;
 import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.Sender;
 import io.leme.gateway.keys.store.SpaceLayout;
-import io.leme.gateway.keys.watch.KeyFeed;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -17,25 +17,27 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;
+import io.leme.wire.space.Amounts;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// The key space of one namespace, for as long as that has one UID.
 ///
 /// Threads: any.
 public final class NamespaceKeys {
-    /// The prefix and the numbers of a key in a response.
-    private static final long KEY_BYTES = 100;
-
     private final SpaceContext context;
     private final NamespaceGuard guard;
     private final KeyTranslation translation;
-    private final KeyFeed feed;
-    private final KeyQuota quota;
+
+    private final KeyUsage usage;
+    private final NamespaceOperations operations;
     private final NamespaceLeases leases;
     private final BooleanSupplier wentBack;
     private final Set<OpenCall> calls = new HashSet<>();
@@ -52,41 +54,37 @@ public final class NamespaceKeys {
     public record Result(ResponseOp response, long revision) {}
 
     /// @param wentBack whether the store is known to have lost revisions
-    NamespaceKeys(
-            SpaceContext context, ApiObject namespace, StoreRoom room, BooleanSupplier wentBack) {
-        var layout = new SpaceLayout(context.root(), namespace.meta().uid());
-        this.context = context;
+    NamespaceKeys(SpaceContext shared, ApiObject namespace, BooleanSupplier wentBack) {
+        var layout = new SpaceLayout(shared.root(), namespace.meta().uid());
+        this.context = shared.in(namespace.meta().name(), layout);
         this.wentBack = wentBack;
         this.guard = new NamespaceGuard(context, namespace);
         this.translation =
-                new KeyTranslation(layout, new LeaseIds(context.store(), layout, context.random()));
-        this.feed = new KeyFeed(context.store(), layout);
-        this.quota = new KeyQuota(context, guard, layout, feed, room);
-        this.leases = new NamespaceLeases(context, guard, translation, quota);
+                new KeyTranslation(layout, new LeaseIds(shared.store(), layout, context.random()));
+        this.usage = new KeyUsage(context, layout);
+        this.leases = new NamespaceLeases(context, guard, translation, usage);
+        this.operations = new NamespaceOperations(guard, translation, leases, usage);
     }
 
     /// Runs an operation whose rights the caller has.
     public Result run(RequestOp operation, KeyCaller caller) {
         Operations.forEach(
                 operation, each -> requireReadable(each.getRequestRange().getRevision(), caller));
-        RequestOp stored = translation.stored(operation, leases.attachable());
-        try {
-            if (Operations.isWrite(stored) && Operations.any(stored, KeyCalls::returnsKeys)) {
-                KeyAmounts usage = feed.counted().usage();
-                context.store()
-                        .reserveForWrite(
-                                stored,
-                                feed.largestBytes() + KEY_BYTES,
-                                usage.bytes() + KEY_BYTES * usage.keys());
-            }
-            NamespaceGuard.Done done =
-                    Operations.any(stored, RequestOp::hasRequestPut)
-                            ? quota.write(stored, caller.author())
-                            : guard.run(stored, caller.author());
-            return new Result(translation.local(done.response()), done.revision());
-        } catch (InterruptedException _) {
-            throw KeyErrors.interrupted();
+        return operations.run(operation, caller.author());
+    }
+
+    /// Like [#run], for a request without a thread. Only a thread can ask for the right to the
+    /// history.
+    public CompletableFuture<Result> start(RequestOp operation, Sender sender) {
+        if (Operations.any(operation, each -> !isRecent(each.getRequestRange().getRevision()))) {
+            throw KeyErrors.needsThread();
         }
+        return operations.start(operation, sender);
+    }
+
+    /// See [KeyCalls#immediate].
+    public KeyCalls.Immediate immediate(Supplier<Author> author, LongPredicate room) {
+        return context.store().immediate(author, room);
     }
 
     /// Treats the revisions before the window of the ordinary API as compacted, unless the caller
@@ -99,9 +97,11 @@ public final class NamespaceKeys {
 
     /// @param revision 0 for the current one
     public boolean isReadable(long revision, KeyCaller caller) {
-        return revision <= 0
-                || revision >= context.oldestRevision().getAsLong()
-                || caller.mayReadHistory();
+        return isRecent(revision) || caller.mayReadHistory();
+    }
+
+    private boolean isRecent(long revision) {
+        return revision <= 0 || revision >= context.oldestRevision().getAsLong();
     }
 
     public RangeResponse range(RangeRequest request, KeyCaller caller) {
@@ -128,16 +128,17 @@ public final class NamespaceKeys {
         return guard.revision();
     }
 
-    public KeyAmounts limits() {
-        return quota.limits();
+    public Amounts limits() {
+        return context.limits().apply(guard.name());
     }
 
-    public KeyAmounts usage() {
-        try {
-            return feed.counted().usage();
-        } catch (InterruptedException _) {
-            throw KeyErrors.interrupted();
-        }
+    public Amounts usage() {
+        return usage.read().getUsed();
+    }
+
+    /// See [KeyUsage#sweep].
+    boolean hasNewUsage() {
+        return usage.sweep();
     }
 
     /// Admits a call that stays open. The caller has to close it.
@@ -210,22 +211,18 @@ public final class NamespaceKeys {
         return guard;
     }
 
-    KeyFeed feed() {
-        return feed;
-    }
-
     KeyTranslation translation() {
         return translation;
     }
 
-    boolean isEnded() {
+    public boolean isEnded() {
         return guard.isEnded();
     }
 
     /// Refuses all further operations, and ends the open calls with a reason.
     void end(ApiException reason) {
         guard.end();
-        feed.close();
+
         openCalls().forEach(call -> call.fail(reason));
     }
 }

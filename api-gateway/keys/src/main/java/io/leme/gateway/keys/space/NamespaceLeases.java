@@ -1,16 +1,16 @@
 package io.leme.gateway.keys.space;
 
 import com.google.protobuf.ByteString;
-import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
-import io.leme.client.error.StoreException;
-import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.KeyTranslation;
 import io.leme.gateway.keys.store.LeaseIds;
 import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.Sender;
 import io.leme.gateway.keys.store.SpaceLayout;
+import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrantResponse;
 import io.leme.wire.rpc.LeaseGrpc;
@@ -18,16 +18,22 @@ import io.leme.wire.rpc.LeaseKeepAliveRequest;
 import io.leme.wire.rpc.LeaseKeepAliveResponse;
 import io.leme.wire.rpc.LeaseLeasesRequest;
 import io.leme.wire.rpc.LeaseLeasesResponse;
+import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveResponse;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.space.RecordedGrant;
+import io.leme.wire.space.SpacesGrpc;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 
 /// The leases of one namespace. It owns a lease while it has the lease's record: a key that is
@@ -43,19 +49,19 @@ public final class NamespaceLeases {
     private final NamespaceGuard guard;
     private final SpaceLayout layout;
     private final LeaseIds ids;
-    private final KeyQuota quota;
+    private final KeyUsage usage;
 
     NamespaceLeases(
             SpaceContext context,
             NamespaceGuard guard,
             KeyTranslation translation,
-            KeyQuota quota) {
+            KeyUsage usage) {
         this.context = context;
         this.store = context.store();
         this.guard = guard;
         this.layout = translation.layout();
         this.ids = translation.leases();
-        this.quota = quota;
+        this.usage = usage;
     }
 
     /// The time to live in the value of a record.
@@ -81,61 +87,58 @@ public final class NamespaceLeases {
     }
 
     private LeaseGrantResponse grant(LeaseGrantRequest request, String mark, KeyCaller caller) {
+        while (true) {
+            Optional<LeaseGrantResponse> granted =
+                    guard.attempt(sender -> grant(request, mark, sender), caller.author());
+            if (granted.isPresent()) {
+                return granted.get();
+            }
+            ids.prepareGrant();
+        }
+    }
+
+    public CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Sender sender) {
+        return grant(request, "", sender);
+    }
+
+    /// The store grants the lease and writes its record, or does neither.
+    private CompletableFuture<LeaseGrantResponse> grant(
+            LeaseGrantRequest request, String mark, Sender sender) {
         long id =
                 request.getID() != 0
                         ? request.getID()
                         : context.random().nextLong(1, LeaseIds.ORDERED);
-        if (id == LeaseIds.NEVER_GRANTED || record(id).getKvsCount() > 0) {
+        if (id == LeaseIds.NEVER_GRANTED) {
             throw KeyErrors.of(ErrorReason.LEASE_EXISTS);
         }
-        ids.prepareGrant();
-        long stored = ids.stored(id);
-        long seconds = grantStored(request.toBuilder().setID(stored).build());
-        boolean recorded = false;
-        try {
-            long revision =
-                    quota.write(
-                                    Operations.put(
-                                            layout.lease(id),
-                                            ByteString.copyFromUtf8(seconds + mark),
-                                            stored),
-                                    caller.author())
-                            .revision();
-            recorded = true;
-            return LeaseGrantResponse.newBuilder()
-                    .setHeader(header(revision))
-                    .setID(id)
-                    .setTTL(seconds)
-                    .build();
-        } catch (InterruptedException _) {
-            throw KeyErrors.interrupted();
-        } finally {
-            if (!recorded) {
-                discard(stored);
-            }
+        LeaseIds known = ids.withoutReads();
+        if (!known.isKnown()) {
+            return CompletableFuture.failedFuture(NamespaceGuard.UNMET);
         }
-    }
-
-    /// @return the time to live
-    private long grantStored(LeaseGrantRequest stored) {
-        try {
-            return store.write(LeaseGrpc.getLeaseGrantMethod(), stored, Author.NONE).getTTL();
-        } catch (StoreException failure) {
-            if (failure.family() == ErrorFamily.UNKNOWN_OUTCOME) {
-                discard(stored.getID());
-            }
-            throw failure;
-        }
+        var grant =
+                RecordedGrant.newBuilder()
+                        .setId(known.stored(id))
+                        .setTtl(request.getTTL())
+                        .addCompare(guard.unchanged(true, sender))
+                        .addCompare(known.unchanged())
+                        .setKey(layout.lease(id))
+                        .setValue(ByteString.copyFromUtf8(request.getTTL() + mark));
+        return sender.write(SpacesGrpc.getGrantMethod(), grant.build())
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(KeyLimits.explain(failure, guard.name())))
+                .thenCompose(granted -> {
+                    usage.noteWrite();
+                    return granted.getID() == 0
+                            ? CompletableFuture.failedFuture(NamespaceGuard.UNMET)
+                            : CompletableFuture.completedFuture(
+                                    granted.toBuilder().setID(id).build());
+                });
     }
 
     /// Revokes an implicit lease of which the client will not learn, so that its key does not block
     /// a lock. Its ID is random, so a late attempt can't hit another lease.
     public void abandon(long id) {
         Cleanup.untilDone("revoke an abandoned lease", () -> store.revokeIfPresent(ids.stored(id)));
-    }
-
-    private void discard(long storedId) {
-        Cleanup.attempt("revoke an unused lease", () -> store.revokeIfPresent(storedId));
     }
 
     /// Renews an implicit lease, if it was granted for so many seconds.
@@ -149,10 +152,24 @@ public final class NamespaceLeases {
 
     /// @return the revision of the store
     public long revoke(long id, KeyCaller caller) {
-        if (record(id).getKvsCount() == 0) {
-            throw KeyErrors.of(ErrorReason.LEASE_NOT_FOUND);
-        }
-        return store.revoke(ids.stored(id), caller.author());
+        return guard.await(sender -> revoke(id, sender), caller.author());
+    }
+
+    public CompletableFuture<Long> revoke(long id, Sender sender) {
+        var record = RangeRequest.newBuilder().setKey(layout.lease(id)).build();
+        return guard.run(Operations.of(record), List.of(), sender)
+                .thenCompose(found -> {
+                    KeyValue owned =
+                            Operations.first(found.response().getResponseRange())
+                                    .orElseThrow(() -> KeyErrors.of(ErrorReason.LEASE_NOT_FOUND));
+                    return sender.write(
+                            LeaseGrpc.getLeaseRevokeMethod(),
+                            LeaseRevokeRequest.newBuilder().setID(owned.getLease()).build());
+                })
+                .thenApply(revoked -> {
+                    usage.noteWrite();
+                    return revoked.getHeader().getRevision();
+                });
     }
 
     /// Revokes an implicit lease that no key has any more, so that a key which is renewed by new
@@ -241,6 +258,11 @@ public final class NamespaceLeases {
                     .forEach(id -> response.addLeases(LeaseStatus.newBuilder().setID(id)));
         }
         return response.build();
+    }
+
+    /// Holds while the namespace owns a lease.
+    Compare isOwned(long id) {
+        return Operations.modRevision(layout.lease(id), Compare.CompareResult.GREATER, 0);
     }
 
     /// Translates the leases of one operation's puts. One that the namespace lacks becomes one that

@@ -8,6 +8,8 @@ import io.leme.gateway.storage.SpaceWatches;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.wire.space.Amounts;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -15,7 +17,8 @@ import java.util.random.RandomGenerator;
 /// What the key spaces of all namespaces share.
 ///
 /// @param objectPrefix of the objects' keys, usually `/registry`
-/// @param catalog has the namespaces and the resource quotas
+/// @param catalog has the namespaces
+/// @param limits of a namespace; waits only until the quotas have first been read
 /// @param oldestRevision the first that the ordinary API may read
 /// @param random for secrets
 public record SpaceContext(
@@ -23,9 +26,29 @@ public record SpaceContext(
         SpaceWatches watches,
         String objectPrefix,
         Supplier<ResourceCatalog> catalog,
+        Function<String, Amounts> limits,
         LongSupplier oldestRevision,
         LongSupplier nanoTime,
         RandomGenerator random) {
+    /// The same, with the calls for the key space of one namespace.
+    SpaceContext in(String namespace, SpaceLayout layout) {
+        // Later calls may be made on an event loop.
+        var _ = limits.apply(namespace);
+        return new SpaceContext(
+                store.in(layout, () -> limits.apply(namespace)),
+                watches,
+                objectPrefix,
+                catalog,
+                limits,
+                oldestRevision,
+                nanoTime,
+                random);
+    }
+
+    boolean hasSpaces() {
+        return store.hasSpaces(root());
+    }
+
     String root() {
         return SpaceLayout.root(objectPrefix);
     }

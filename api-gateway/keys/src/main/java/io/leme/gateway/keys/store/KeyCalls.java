@@ -2,21 +2,15 @@ package io.leme.gateway.keys.store;
 
 import io.grpc.MethodDescriptor;
 import io.leme.client.LemeClient;
+import io.leme.client.error.Await;
 import io.leme.client.error.ErrorCode;
-import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
-import io.leme.client.grpc.GrpcKv;
-import io.leme.client.grpc.channel.CallKind;
-import io.leme.client.grpc.channel.ResponseLimit;
-import io.leme.client.grpc.channel.TxnBatcher;
-import io.leme.client.grpc.channel.UnaryCalls;
-import io.leme.client.grpc.stream.GrpcWatches;
 import io.leme.client.kv.Author;
-import io.leme.client.watch.WatchListener;
-import io.leme.client.watch.Watcher;
+import io.leme.gateway.storage.etcd.WireCalls;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
+import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.WorkGate;
@@ -28,6 +22,17 @@ import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
+import io.leme.wire.space.Amounts;
+import io.leme.wire.space.Space;
+import io.leme.wire.space.SpacesGrpc;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntPredicate;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// The calls of the store, with stored keys and lease IDs. Each response is charged to the memory
 /// of the request before it is read, and each write passes the gate of resets.
@@ -46,19 +51,76 @@ public final class KeyCalls {
     private static final String NO_ROOM = "not enough memory for the response";
 
     private final LemeClient client;
-    private final UnaryCalls calls;
-    private final TxnBatcher batcher;
+    private final Supplier<WireCalls> calls;
     private final boolean writable;
     private final WorkGate gate;
     private final MemoryBudget memory;
+    private volatile boolean hasSpaces;
 
     public KeyCalls(LemeClient client, boolean writable, WorkGate gate, MemoryBudget memory) {
+        this(client, constant(new WireCalls(client)), writable, gate, memory);
+    }
+
+    private KeyCalls(
+            LemeClient client,
+            Supplier<WireCalls> calls,
+            boolean writable,
+            WorkGate gate,
+            MemoryBudget memory) {
         this.client = client;
-        this.calls = ((GrpcKv) client.kv()).calls();
-        this.batcher = new TxnBatcher(calls, Thread::startVirtualThread);
+        this.calls = calls;
         this.writable = writable;
         this.gate = gate;
         this.memory = memory;
+    }
+
+    private static Supplier<WireCalls> constant(WireCalls calls) {
+        return () -> calls;
+    }
+
+    /// The calls for one key space. The store checks its limits, and shares itself among spaces.
+    ///
+    /// @param limits the present ones; must not wait
+    public KeyCalls in(SpaceLayout layout, Supplier<Amounts> limits) {
+        record Limited(Amounts limits, WireCalls calls) {}
+        var last = new AtomicReference<@Nullable Limited>();
+        Supplier<WireCalls> limited =
+                () -> {
+                    Amounts now = limits.get();
+                    Limited known = last.get();
+                    if (known == null || !known.limits().equals(now)) {
+                        known =
+                                new Limited(
+                                        now,
+                                        calls.get()
+                                                .in(
+                                                        Space.newBuilder()
+                                                                .setPrefix(layout.space())
+                                                                .setLimits(now)
+                                                                .build()));
+                        last.set(known);
+                    }
+                    return known.calls();
+                };
+        return new KeyCalls(client, limited, writable, gate, memory);
+    }
+
+    /// Whether the store knows key spaces. It is asked until it does, because it may be upgraded.
+    ///
+    /// @param root of all spaces
+    public boolean hasSpaces(String root) {
+        if (!hasSpaces) {
+            try {
+                var none = Space.newBuilder().setPrefix(new SpaceLayout(root, "").space());
+                var _ = read(SpacesGrpc.getUsageMethod(), none.build());
+                hasSpaces = true;
+            } catch (StoreException failure) {
+                if (failure.code() != ErrorCode.UNIMPLEMENTED) {
+                    throw failure;
+                }
+            }
+        }
+        return hasSpaces;
     }
 
     public LemeClient client() {
@@ -71,12 +133,6 @@ public final class KeyCalls {
 
     public MemoryBudget memory() {
         return memory;
-    }
-
-    /// Starts a watcher that fails rather than joining a revision that the heap has no room for.
-    public Watcher watch(io.leme.client.watch.WatchRequest request, WatchListener listener) {
-        return ((GrpcWatches) client.watches())
-                .watch(request.withOwnStream(true), listener, memory.totalBytes() / 16);
     }
 
     public RangeResponse range(RangeRequest request) {
@@ -96,7 +152,7 @@ public final class KeyCalls {
                 long bytes =
                         request.getLimit() > 1 && failure.text().contains(NO_ROOM)
                                 ? 8L * maxBytes
-                                : ResponseLimit.exceededBy(failure, maxBytes)
+                                : WireCalls.exceededBy(failure, maxBytes)
                                         .orElseThrow(() -> failure);
                 request.setLimit(Math.max(1, request.getLimit() * maxBytes / bytes / 2));
             }
@@ -106,62 +162,162 @@ public final class KeyCalls {
     /// Runs a transaction.
     ///
     /// @param operation the part of it that decides whether it writes and how much it returns
-    public TxnResponse txn(TxnRequest request, RequestOp operation, Author author) {
+    public CompletableFuture<TxnResponse> txn(
+            TxnRequest request, RequestOp operation, Sender sender) {
         if (!Operations.isWrite(operation)) {
-            return read(KVGrpc.getTxnMethod(), request);
+            return sender.read(KVGrpc.getTxnMethod(), request);
         }
         if (!Operations.any(operation, KeyCalls::returnsKeys)) {
-            requireWritable();
-            return gate.write(() -> batcher.write(request, author));
+            return sender.write(KVGrpc.getTxnMethod(), request);
         }
-
         int limit =
-                (int)
-                        Math.min(
-                                Integer.MAX_VALUE,
-                                Math.max(4L * KEY_VALUE_BYTES, memory.totalBytes() / 16 / COPIES));
-        try {
-            return write(ResponseLimit.of(KVGrpc.getTxnMethod(), limit), request, author);
-        } catch (StoreException failure) {
-            if (ResponseLimit.exceededBy(failure, limit).isPresent()) {
-                throw new StoreException(
-                        ErrorFamily.UNKNOWN_OUTCOME,
-                        ErrorCode.UNKNOWN,
-                        "etcdserver: the write was applied, but its response is too large");
-            }
-            throw failure;
-        }
+                Math.clamp(
+                        memory.totalBytes() / 16 / COPIES, 4 * KEY_VALUE_BYTES, Integer.MAX_VALUE);
+        return sender.write(WireCalls.limited(KVGrpc.getTxnMethod(), limit, _ -> false), request)
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(
+                                KeyErrors.cause(failure) instanceof StoreException store
+                                                && WireCalls.exceededBy(store, limit).isPresent()
+                                        ? KeyErrors.appliedBut("its response is too large")
+                                        : failure));
     }
 
-    /// Sends a request that changes nothing. If the response is large, it reserves that much memory
-    /// and sends the request again.
+    /// Sends a request that changes nothing. If the response is large and memory is short, or the
+    /// store is another process, it reserves that much memory and sends the request again.
     public <Q, R> R read(MethodDescriptor<Q, R> method, Q request) {
+        Optional<Reservation> held = RequestMemory.current();
+        IntPredicate admits =
+                bytes -> held.isPresent() && held.get().tryWorkspace((long) COPIES * bytes);
         int limit = SMALL_BYTES;
         while (true) {
             try {
-                return read(method, request, limit);
+                return Await.answer(
+                        calls.get().read(WireCalls.limited(method, limit, admits), request, true));
             } catch (StoreException failure) {
-                long bytes = ResponseLimit.exceededBy(failure, limit).orElseThrow(() -> failure);
+                long bytes = WireCalls.exceededBy(failure, limit).orElseThrow(() -> failure);
                 limit = Math.clamp(bytes + bytes / 8, 0, Integer.MAX_VALUE);
                 RequestMemory.requireWorkspace((long) COPIES * limit);
             }
         }
     }
 
-    /// @throws StoreException also if the response is larger, see [ResponseLimit#exceededBy]
+    /// @throws StoreException also if the response is larger, see [WireCalls#exceededBy]
     public <Q, R> R read(MethodDescriptor<Q, R> method, Q request, int maxBytes) {
-        return calls.await(
-                ResponseLimit.of(method, maxBytes),
-                request,
-                CallKind.READ,
-                Author.NONE,
-                response -> response);
+        return Await.answer(
+                calls.get().read(WireCalls.limited(method, maxBytes, _ -> false), request, true));
     }
 
     public <Q, R> R write(MethodDescriptor<Q, R> method, Q request, Author author) {
         requireWritable();
-        return gate.write(
-                () -> calls.await(method, request, CallKind.WRITE, author, response -> response));
+        if (Thread.currentThread().isInterrupted()) {
+            // The client has left, and may be about to write something newer.
+            throw KeyErrors.cancelled();
+        }
+        return gate.write(() -> Await.answer(calls.get().write(method, request, author, true)));
+    }
+
+    /// For a request that has this thread.
+    public Sender waiting(Author author) {
+        return new Sender() {
+            @Override
+            public <Q, R> CompletableFuture<R> read(MethodDescriptor<Q, R> method, Q request) {
+                return outcome(() -> KeyCalls.this.read(method, request));
+            }
+
+            @Override
+            public <Q, R> CompletableFuture<R> write(MethodDescriptor<Q, R> method, Q request) {
+                return outcome(() -> KeyCalls.this.write(method, request, author));
+            }
+
+            @Override
+            public void reserve(long bytes) {
+                RequestMemory.requireWorkspace(bytes);
+            }
+
+            @Override
+            public boolean mayWait() {
+                return true;
+            }
+        };
+    }
+
+    private static <R> CompletableFuture<R> outcome(Supplier<R> call) {
+        try {
+            return CompletableFuture.completedFuture(call.get());
+        } catch (StoreException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    /// For a request on an event loop, of a gateway that is never reset.
+    ///
+    /// @param room reserves bytes if it can at once
+    public Immediate immediate(Supplier<Author> author, LongPredicate room) {
+        return new Immediate(author, room);
+    }
+
+    /// Sends each call now or never.
+    public final class Immediate implements Sender {
+        private final Supplier<Author> author;
+        private final LongPredicate room;
+        private volatile @Nullable Future<?> last;
+        private volatile boolean cancelled;
+
+        private Immediate(Supplier<Author> author, LongPredicate room) {
+            this.author = author;
+            this.room = room;
+        }
+
+        @Override
+        public <Q, R> CompletableFuture<R> read(MethodDescriptor<Q, R> method, Q request) {
+            var limited =
+                    WireCalls.limited(
+                            method, SMALL_BYTES, bytes -> room.test((long) COPIES * bytes));
+            return send(() -> calls.get().read(limited, request, false))
+                    .exceptionallyCompose(failure ->
+                            CompletableFuture.failedFuture(
+                                    KeyErrors.cause(failure) instanceof StoreException store
+                                                    && WireCalls.exceededBy(store, SMALL_BYTES)
+                                                            .isPresent()
+                                            ? KeyErrors.needsThread()
+                                            : failure));
+        }
+
+        @Override
+        public <Q, R> CompletableFuture<R> write(MethodDescriptor<Q, R> method, Q request) {
+            requireWritable();
+            return send(() -> calls.get().write(method, request, author.get(), false));
+        }
+
+        private <R> CompletableFuture<R> send(Supplier<CompletableFuture<R>> call) {
+            if (cancelled) {
+                return CompletableFuture.failedFuture(KeyErrors.cancelled());
+            }
+            CompletableFuture<R> sent = call.get();
+            last = sent;
+            return sent;
+        }
+
+        /// Ends the call that is under way, and sends no further one.
+        public void cancel() {
+            cancelled = true;
+            Future<?> sent = last;
+            if (sent != null && !sent.isDone()) {
+                sent.cancel(false);
+            }
+        }
+
+        @Override
+        public void reserve(long bytes) {
+            if (!room.test(bytes)) {
+                throw KeyErrors.needsThread();
+            }
+        }
+
+        @Override
+        public boolean mayWait() {
+            return false;
+        }
     }
 
     private void requireWritable() {
@@ -200,7 +356,8 @@ public final class KeyCalls {
     ///
     /// @param largestBytes of a key and its value
     /// @param allBytes of the namespace's keys and values
-    public void reserveForWrite(RequestOp operation, long largestBytes, long allBytes) {
+    public void reserveForWrite(
+            RequestOp operation, long largestBytes, long allBytes, Sender sender) {
         long[] bytes = {0};
         Operations.forEach(
                 operation,
@@ -214,7 +371,7 @@ public final class KeyCalls {
                     }
                 });
         if (bytes[0] > SMALL_BYTES) {
-            RequestMemory.requireWorkspace(Math.min(COPIES * bytes[0], memory.totalBytes() / 16));
+            sender.reserve(Math.min(COPIES * bytes[0], memory.totalBytes() / 16));
         }
     }
 }

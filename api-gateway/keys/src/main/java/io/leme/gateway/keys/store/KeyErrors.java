@@ -8,14 +8,28 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// The failures of calls for keys. They are [StoreException]s where etcd has such an error, and
 /// [ApiException]s elsewhere.
 public final class KeyErrors {
+    /// Says what to do about a store that knows no key spaces.
+    public static final String NO_SPACES =
+            "keys need Leme's store, of the gateway's release. Upgrade its members; or save a snapshot"
+                    + " of etcd, run 'leme import etcd-snapshot', and give --etcd-servers that store";
+
     /// The Java client takes a write that is refused in these words for one that has not run.
     private static final String TOO_MANY = "etcdserver: too many ";
 
-    private static final String QUOTA = ": exceeded quota: ";
+    private static final Pattern EXCEEDED =
+            Pattern.compile("etcdserver: key space exceeded: (keys|bytes|leases): (.*)");
+
+    private static final StoreException NEEDS_THREAD =
+            new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "the call has to wait");
 
     private KeyErrors() {}
 
@@ -27,8 +41,46 @@ public final class KeyErrors {
         return rejected(reason.code(), reason.text());
     }
 
-    public static StoreException exceededQuota(String what, String details) {
-        return rejected(ErrorCode.RESOURCE_EXHAUSTED, TOO_MANY + what + QUOTA + details);
+    /// For a [Sender] that may not wait.
+    public static StoreException needsThread() {
+        return NEEDS_THREAD;
+    }
+
+    /// For a write whose response can't be given.
+    public static StoreException appliedBut(String reason) {
+        return new StoreException(
+                ErrorFamily.UNKNOWN_OUTCOME,
+                ErrorCode.UNKNOWN,
+                "etcdserver: the write was applied, but " + reason);
+    }
+
+    /// The failure that a future has wrapped.
+    public static Throwable cause(Throwable failure) {
+        return failure instanceof CompletionException
+                ? Objects.requireNonNullElse(failure.getCause(), failure)
+                : failure;
+    }
+
+    /// The store's refusal of a write above a limit, with the names that a quota has.
+    ///
+    /// @return other failures unchanged
+    public static Throwable inQuotaTerms(
+            Throwable failure, String namespace, UnaryOperator<String> names) {
+        if (cause(failure) instanceof StoreException store) {
+            Matcher refusal = EXCEEDED.matcher(store.text());
+            if (refusal.matches()) {
+                return rejected(
+                        ErrorCode.RESOURCE_EXHAUSTED,
+                        "%s%s: exceeded quota: %s in namespace %s: %s"
+                                .formatted(
+                                        TOO_MANY,
+                                        refusal.group(1),
+                                        names.apply(refusal.group(1)),
+                                        namespace,
+                                        refusal.group(2)));
+            }
+        }
+        return failure;
     }
 
     public static StoreException tooMany(String what) {

@@ -20,6 +20,11 @@ import java.util.function.LongUnaryOperator;
 /// Translates the operations of a namespace into those of the store, and their results back. Every
 /// field that names a key, a range or a lease passes here.
 public record KeyTranslation(SpaceLayout layout, LeaseIds leases) {
+    /// The translation that fits how a request calls the store.
+    public KeyTranslation of(Sender sender) {
+        return sender.mayWait() ? this : new KeyTranslation(layout, leases.withoutReads());
+    }
+
     /// @param attachable gives the stored ID for a local one that a put names
     public RequestOp stored(RequestOp local, LongUnaryOperator attachable) {
         return switch (local.getRequestCase()) {

@@ -3,8 +3,10 @@ package io.leme.gateway.keys.store;
 import static io.leme.common.space.LeaseRotation.rotate;
 
 import com.google.protobuf.ByteString;
+import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
 import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.TxnRequest;
@@ -32,6 +34,7 @@ public final class LeaseIds {
     private final SpaceLayout layout;
     private final RandomGenerator random;
     private volatile long offset = UNKNOWN;
+    private boolean reads = true;
 
     public LeaseIds(KeyCalls store, SpaceLayout layout, RandomGenerator random) {
         this.store = store;
@@ -39,8 +42,7 @@ public final class LeaseIds {
         this.random = random;
     }
 
-    /// Makes sure that the offset is stored. To be called before each grant, because a restore or a
-    /// reset may have removed it.
+    /// Makes sure that the offset is stored. A restore or a reset may have removed it.
     public void prepareGrant() {
         var fresh = ByteString.copyFromUtf8(Long.toString(random.nextLong(ORDERED)));
         while (load() == UNKNOWN) {
@@ -53,9 +55,39 @@ public final class LeaseIds {
         }
     }
 
+    /// The same IDs for work that may not wait. They fail instead of reading the store.
+    public LeaseIds withoutReads() {
+        var copy = new LeaseIds(store, layout, random);
+        copy.offset = offset;
+        copy.reads = false;
+        return copy;
+    }
+
+    public boolean isKnown() {
+        return offset != UNKNOWN;
+    }
+
+    /// Holds while the offset that [#stored] uses now is the stored one.
+    public Compare unchanged() {
+        return Compare.newBuilder()
+                .setKey(layout.offset())
+                .setTarget(Compare.CompareTarget.VALUE)
+                .setValue(ByteString.copyFromUtf8(Long.toString(offset())))
+                .build();
+    }
+
     /// Has the offset read again.
     public void forget() {
         offset = UNKNOWN;
+    }
+
+    /// Like [#forget], but reads an offset that is in use at once, so that no call has to.
+    public void renew(boolean inUse) {
+        try {
+            offset = inUse && isKnown() ? load() : UNKNOWN;
+        } catch (StoreException unavailable) {
+            forget();
+        }
     }
 
     public long stored(long local) {
@@ -73,6 +105,9 @@ public final class LeaseIds {
     }
 
     private long load() {
+        if (!reads) {
+            throw KeyErrors.needsThread();
+        }
         Optional<KeyValue> found =
                 Operations.first(
                         store.range(RangeRequest.newBuilder().setKey(layout.offset()).build()));

@@ -2,7 +2,7 @@ package io.leme.gateway.keys.store;
 
 import com.google.protobuf.ByteString;
 import io.leme.client.error.ErrorCode;
-import io.leme.client.grpc.convert.ByteStringConverter;
+import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -16,7 +16,7 @@ import java.util.Optional;
 /// - `k/KEY` is a key of an application.
 /// - `l/ID` shows that the namespace owns a lease, and is attached to that lease.
 /// - `offset` is the secret of [LeaseIds].
-/// - `fence` is written with each write that adds keys close to the quota.
+/// - `fence` is left from release 0.6, and means nothing.
 /// - `owner` shows that the gateway may remove the space. It is the last key, and so is removed
 ///   last.
 public final class SpaceLayout {
@@ -86,10 +86,6 @@ public final class SpaceLayout {
         return below("offset");
     }
 
-    public ByteString fence() {
-        return below("fence");
-    }
-
     public ByteString lease(long localId) {
         return leases.concat(ByteString.copyFromUtf8(HexFormat.of().toHexDigits(localId)));
     }
@@ -126,18 +122,10 @@ public final class SpaceLayout {
         return stored.substring(keys.size());
     }
 
-    /// What a stored key counts for in a quota.
-    public KeyAmounts usage(ByteString stored, int valueBytes) {
-        if (isKey(stored)) {
-            return new KeyAmounts(1, (long) stored.size() - keys.size() + valueBytes, 0);
-        }
-        return stored.startsWith(leases) ? KeyAmounts.LEASE : KeyAmounts.NONE;
-    }
-
     /// The end of the range of all keys with a prefix.
     public static ByteString endOf(ByteString prefix) {
-        return ByteStringConverter.toWire(
-                KeyRange.prefix(ByteStringConverter.fromWire(prefix)).end());
+        return ByteString.copyFrom(
+                KeyRange.prefix(ByteSequence.wrap(prefix.toByteArray())).end().asByteBuffer());
     }
 
     private ByteString below(String name) {

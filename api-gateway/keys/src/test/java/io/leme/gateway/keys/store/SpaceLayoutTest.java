@@ -22,7 +22,6 @@ class SpaceLayoutTest {
                                 layout.storedEnd(SpaceLayout.NO_END),
                                 layout.lease(-2),
                                 layout.offset(),
-                                layout.fence(),
                                 layout.owner(),
                                 layout.ownerMark()))
                 .map(ByteString::toStringUtf8)
@@ -31,7 +30,6 @@ class SpaceLayoutTest {
                         "/kv/registry/u-1/k0",
                         "/kv/registry/u-1/l/fffffffffffffffe",
                         "/kv/registry/u-1/offset",
-                        "/kv/registry/u-1/fence",
                         "/kv/registry/u-1/owner",
                         "leme /kv/registry/u-1/");
         assertThat(LeaseRotation.rotate(7, 100)).isEqualTo(107);

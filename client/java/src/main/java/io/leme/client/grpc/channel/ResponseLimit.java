@@ -6,12 +6,17 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.OptionalLong;
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /// Limits the size of a method's responses. A larger one fails its call before it is parsed and, on
 /// a network, before it is received.
-public record ResponseLimit<T>(MethodDescriptor.Marshaller<T> unlimited, int maxBytes)
+///
+/// @param admits is asked about a larger response of a store in this process, which is in memory
+///   already
+public record ResponseLimit<T>(
+        MethodDescriptor.Marshaller<T> unlimited, int maxBytes, IntPredicate admits)
         implements MethodDescriptor.Marshaller<T> {
     /// The words of gRPC's own check, which a store in the same process does not pass.
     private static final String TEXT = "gRPC message exceeds maximum size ";
@@ -19,9 +24,14 @@ public record ResponseLimit<T>(MethodDescriptor.Marshaller<T> unlimited, int max
     private static final Pattern SIZE = Pattern.compile(TEXT + "(\\d+): (\\d+)");
 
     public static <Q, R> MethodDescriptor<Q, R> of(MethodDescriptor<Q, R> method, int maxBytes) {
+        return of(method, maxBytes, bytes -> false);
+    }
+
+    public static <Q, R> MethodDescriptor<Q, R> of(
+            MethodDescriptor<Q, R> method, int maxBytes, IntPredicate admits) {
         return method.toBuilder(
                         method.getRequestMarshaller(),
-                        new ResponseLimit<>(method.getResponseMarshaller(), maxBytes))
+                        new ResponseLimit<>(method.getResponseMarshaller(), maxBytes, admits))
                 .build();
     }
 
@@ -43,7 +53,7 @@ public record ResponseLimit<T>(MethodDescriptor.Marshaller<T> unlimited, int max
     public T parse(InputStream stream) {
         try {
             int bytes = stream.available();
-            if (bytes > maxBytes) {
+            if (bytes > maxBytes && !admits.test(bytes)) {
                 throw new IllegalStateException(TEXT + maxBytes + ": " + bytes);
             }
             return unlimited.parse(stream);

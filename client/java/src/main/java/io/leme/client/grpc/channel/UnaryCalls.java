@@ -1,5 +1,6 @@
 package io.leme.client.grpc.channel;
 
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.leme.client.error.Await;
 import io.leme.client.kv.Author;
@@ -69,6 +70,22 @@ public final class UnaryCalls {
                 new UnaryRequest<>(this, method, message, kind, response -> response);
         return request.decoded(
                 Await.answer(start(request.forAuthor(author).forWaitingThread())), decode);
+    }
+
+    /// Sends the request of another client. The future completes on a network thread.
+    ///
+    /// @param waits false if the request fails at once while there is no connection or no leader
+    public <ReqT, RespT> CompletableFuture<RespT> relay(
+            MethodDescriptor<ReqT, RespT> method,
+            ReqT message,
+            CallKind kind,
+            Author author,
+            Metadata headers,
+            boolean waits) {
+        UnaryRequest<ReqT, RespT, RespT> request =
+                new UnaryRequest<>(this, method, message, kind, response -> response);
+        request.forAuthor(author).withHeaders(headers).forWaitingThread();
+        return start(waits ? request : request.withoutWaiting());
     }
 
     /// Like [#await] for a write that is sent now or never.

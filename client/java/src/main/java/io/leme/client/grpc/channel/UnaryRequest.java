@@ -12,6 +12,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
+import io.leme.client.config.Endpoint;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
@@ -49,6 +50,7 @@ final class UnaryRequest<ReqT, RespT, T> {
     private boolean awaited;
     private boolean immediate;
     private @Nullable Author author;
+    private @Nullable Metadata headers;
     private int logins;
     private int failures;
     private @Nullable StoreException lastFailure;
@@ -91,6 +93,11 @@ final class UnaryRequest<ReqT, RespT, T> {
     /// Only a write carries an author.
     UnaryRequest<ReqT, RespT, T> forAuthor(Author passedOn) {
         author = kind == CallKind.WRITE && !passedOn.equals(Author.NONE) ? passedOn : null;
+        return this;
+    }
+
+    UnaryRequest<ReqT, RespT, T> withHeaders(Metadata more) {
+        headers = more;
         return this;
     }
 
@@ -139,10 +146,12 @@ final class UnaryRequest<ReqT, RespT, T> {
     }
 
     private void send(SentHeadersTracer tracer) {
-        CallOptions options =
-                CallOptions.DEFAULT
-                        .withStreamTracerFactory(tracer)
-                        .withDeadlineAfter(nanosLeft(), TimeUnit.NANOSECONDS);
+        CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(tracer);
+        // A deadline wakes two timer threads, and a member in this process has a timeout of its
+        // own.
+        if (!immediate || member.endpoint().security() != Endpoint.Security.IN_PROCESS) {
+            options = options.withDeadlineAfter(nanosLeft(), TimeUnit.NANOSECONDS);
+        }
         if (oneMember) {
             options = options.withOption(ClusterPin.EXEMPT, true);
         }
@@ -157,8 +166,8 @@ final class UnaryRequest<ReqT, RespT, T> {
         ClientCall<ReqT, RespT> call =
                 (immediate ? RequireLeaderHeader.on(channel) : channel)
                         .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
-        if (author != null) {
-            call = new AuthoredCall<>(call, author);
+        if (author != null || headers != null) {
+            call = new AuthoredCall<>(call, author, headers);
         }
         current = call;
         ResponseObserver observer = new ResponseObserver(member, tracer);
@@ -336,7 +345,7 @@ final class UnaryRequest<ReqT, RespT, T> {
         }
     }
 
-    /// A call that sends an [Author] in its headers.
+    /// A call that sends an [Author] and further headers.
     static final class AuthoredCall<ReqT, RespT>
             extends ForwardingClientCall.SimpleForwardingClientCall<ReqT, RespT> {
         private static final Metadata.Key<byte[]> HEADER =
@@ -346,16 +355,24 @@ final class UnaryRequest<ReqT, RespT, T> {
         /// author.
         private static final int MAX_CHARS = 256;
 
-        private final Author author;
+        private final @Nullable Author author;
+        private final @Nullable Metadata more;
 
-        AuthoredCall(ClientCall<ReqT, RespT> call, Author author) {
+        AuthoredCall(
+                ClientCall<ReqT, RespT> call, @Nullable Author author, @Nullable Metadata more) {
             super(call);
+            this.more = more;
             this.author = author;
         }
 
         @Override
         public void start(Listener<RespT> listener, Metadata headers) {
-            headers.put(HEADER, wire(author).toByteArray());
+            if (author != null) {
+                headers.put(HEADER, wire(author).toByteArray());
+            }
+            if (more != null) {
+                headers.merge(more);
+            }
             super.start(listener, headers);
         }
 

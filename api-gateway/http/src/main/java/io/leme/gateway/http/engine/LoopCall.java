@@ -1,0 +1,150 @@
+package io.leme.gateway.http.engine;
+
+import io.leme.common.http2.UnaryFastPath;
+import io.leme.gateway.http.GrpcProtocol;
+import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.LoopCalls;
+import io.leme.machinery.memory.Reservation;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/// One call of a [LoopCallRouter]. From its start until its stream closes it holds memory, and a
+/// shutdown waits for it.
+///
+/// Threads: see its two interfaces. The lock of this object guards the memory.
+final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
+    private final LoopCallRouter router;
+    private final Http2Stream stream;
+    private final Http2Headers headers;
+    private final LoopCalls.Work work;
+    private final long arrivedNanos;
+    private byte[] request = {};
+    private boolean answered;
+
+    /// Null before the start, and after the end.
+    private @Nullable Reservation memory;
+
+    LoopCall(LoopCallRouter router, Http2Stream stream, Http2Headers headers, LoopCalls.Work work) {
+        this.router = router;
+        this.stream = stream;
+        this.headers = headers;
+        this.work = work;
+        this.arrivedNanos = router.port().nanoTime().getAsLong();
+    }
+
+    @Override
+    public Http2Stream stream() {
+        return stream;
+    }
+
+    @Override
+    public Http2Headers headers() {
+        return headers;
+    }
+
+    @Override
+    public boolean start(ByteBuf message) {
+        if (!router.port().drain().enter()) {
+            router.port().drain().leave();
+            return false;
+        }
+        memory = router.port().memory().open(router::disconnect);
+        request = ByteBufUtil.getBytes(message);
+        work.start(request, this);
+        return true;
+    }
+
+    @Override
+    public void complete(boolean succeeded) {
+        answered = true;
+    }
+
+    @Override
+    public boolean cancel() {
+        end();
+        return !answered;
+    }
+
+    /// @return false if the call has not started, or has ended before
+    private boolean end() {
+        synchronized (this) {
+            if (memory == null) {
+                return false;
+            }
+            memory.close();
+            memory = null;
+        }
+        work.end();
+        router.port().drain().leave();
+        return true;
+    }
+
+    @Override
+    public synchronized boolean tryCharge(String user, long bytes) {
+        if (memory == null) {
+            return false;
+        }
+        memory.assignTo(user);
+        return memory.tryCharge(bytes);
+    }
+
+    @Override
+    public boolean isLate() {
+        return timeLeft().filter(left -> !left.isPositive()).isPresent();
+    }
+
+    private Optional<Duration> timeLeft() {
+        CharSequence field = headers.get(GrpcProtocol.TIMEOUT);
+        return field == null
+                ? Optional.empty()
+                : GrpcProtocol.timeout(field)
+                        .map(whole ->
+                                whole.minusNanos(
+                                        router.port().nanoTime().getAsLong() - arrivedNanos));
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        router.unary().execute(task);
+    }
+
+    @Override
+    public void respond(byte[] response) {
+        if (response.length > ArmeriaService.SMALL_RESPONSE_BYTES) {
+            synchronized (this) {
+                if (memory != null) {
+                    memory.settle(response.length);
+                    memory.awaitClient();
+                }
+            }
+        }
+        router.unary().respond(this, Unpooled.wrappedBuffer(response));
+    }
+
+    @Override
+    public void refuse(List<HttpField> fields) {
+        Http2Headers response = new DefaultHttp2Headers().status("200");
+        fields.forEach(field -> response.add(field.name(), field.value()));
+        router.unary().refuse(this, response);
+    }
+
+    @Override
+    public void passOn() {
+        execute(() -> {
+            if (end()) {
+                timeLeft()
+                        .ifPresent(left ->
+                                headers.set(GrpcProtocol.TIMEOUT, GrpcProtocol.timeoutField(left)));
+                router.passOn(stream, request);
+            }
+        });
+    }
+}

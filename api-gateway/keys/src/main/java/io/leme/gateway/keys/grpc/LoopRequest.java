@@ -1,0 +1,18 @@
+package io.leme.gateway.keys.grpc;
+
+import com.google.protobuf.MessageLite;
+import io.leme.gateway.keys.space.KeyRight;
+import io.leme.gateway.keys.space.NamespaceKeys;
+import io.leme.gateway.keys.store.Sender;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/// A decoded call that needs no thread.
+///
+/// @param rights all that it needs; the first gives it its seat and its metrics
+/// @param bytes the memory that its message takes
+record LoopRequest(
+        List<KeyRight> rights,
+        long bytes,
+        BiFunction<NamespaceKeys, Sender, CompletableFuture<MessageLite>> action) {}
