@@ -1,14 +1,20 @@
 package io.leme.store;
 
+import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.store.StoreCalls.inSpace;
 import static io.leme.store.StoreCalls.putRequest;
 import static io.leme.store.StoreCalls.withHeader;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.leme.store.rpc.call.SpaceHeader;
 import io.leme.wire.auth.Permission;
 import io.leme.wire.lock.LockGrpc;
@@ -26,6 +32,8 @@ import io.leme.wire.rpc.LeaseLeasesRequest;
 import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.PutRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeStreamResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.space.Amounts;
@@ -35,6 +43,7 @@ import io.leme.wire.space.SpaceUsage;
 import io.leme.wire.space.SpacesGrpc;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -212,6 +221,65 @@ class SpacesPortTest {
                                                 .build())
                                 .getDeleted())
                 .isOne();
+    }
+
+    @Test
+    void aStandbyCountsItsCopyAndPassesTheLimitsToItsSource() throws Exception {
+        start();
+        put(plain, "a/k/a", "1");
+        try (var standby =
+                RunningStore.start(
+                        directory.resolve("standby"),
+                        "http",
+                        "--follow=127.0.0.1:" + store.clientPort,
+                        "--follow-forward-writes")) {
+            Channel space = inSpace(standby.connect(), "a/", 1, 1);
+            assertEventually(() ->
+                    assertThatCode(() -> put(space, "a/k/a", "12")).doesNotThrowAnyException());
+
+            assertThatThrownBy(() -> put(space, "a/k/b", "")).hasMessageStartingWith(EXCEEDED);
+            assertThat(SpacesGrpc.newBlockingStub(space).grant(grant(1).build()).getID()).isOne();
+            assertThat(usage(space).getUsed())
+                    .isEqualTo(Amounts.newBuilder().setKeys(1).setBytes(3).setLeases(1).build());
+        }
+    }
+
+    @Test
+    void aSpaceThatReadsNoResponsesLeavesMemoryToAnother() throws Exception {
+        start();
+        IntStream.range(0, 6).forEach(i -> put(plain, "a/k/" + i, "x".repeat(1 << 20)));
+        Channel gateway = store.inProcessChannel("gateway");
+
+        assertThat(
+                        IntStream.range(0, 1000)
+                                .allMatch(_ -> beginsStream(inSpace(gateway, "a/", 0, 0))))
+                .isFalse();
+
+        assertThat(beginsStream(inSpace(gateway, "b/", 0, 0))).isTrue();
+    }
+
+    /// Reads one message of a longer stream, which keeps its memory.
+    private static boolean beginsStream(Channel channel) {
+        var begun = new CompletableFuture<Boolean>();
+        var call = channel.newCall(KVGrpc.getRangeStreamMethod(), CallOptions.DEFAULT);
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(RangeStreamResponse message) {
+                        begun.complete(true);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        begun.complete(false);
+                    }
+                },
+                new Metadata());
+        call.request(1);
+        call.sendMessage(
+                RangeRequest.newBuilder().setKey(text("a/")).setRangeEnd(text("a0")).build());
+        call.halfClose();
+        return begun.join();
     }
 
     private static RecordedGrant.Builder grant(long id) {

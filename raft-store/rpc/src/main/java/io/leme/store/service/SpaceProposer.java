@@ -46,6 +46,8 @@ public final class SpaceProposer implements AuthoredProposer {
     /// The number of calls of [#tick] after which spaces are scanned again.
     private static final int ESTIMATE_TICKS = 60;
 
+    private static final int MAX_ESTIMATES = 10_000;
+
     private final AuthoredProposer proposer;
     private final Applier state;
     private final RewriteLimit rewrites;
@@ -77,7 +79,7 @@ public final class SpaceProposer implements AuthoredProposer {
         if (firstRaise != null && !isExact()) {
             var _ = raise.get();
         }
-        if (++ticks % ESTIMATE_TICKS == 0) {
+        if (++ticks % ESTIMATE_TICKS == 0 || estimates.size() > MAX_ESTIMATES) {
             estimates.clear();
         }
     }
@@ -100,7 +102,7 @@ public final class SpaceProposer implements AuthoredProposer {
         Proposer next = each -> proposer.propose(withCallerOf(command, each), author, requester);
         Command own = command instanceof CallerCommand caller ? caller.command() : command;
         var limited = new WrappedCommand.InSpace(space, own);
-        if (isExact() && puts.stream().noneMatch(Put::ignoreValue)) {
+        if (isExact() && !keepsAValue(puts)) {
             return metered(space, bytes(puts, 0), () -> next.propose(limited));
         }
         var reads = new BoundedExecutor(readers.apply(requester));
@@ -132,25 +134,35 @@ public final class SpaceProposer implements AuthoredProposer {
                 : command;
     }
 
-    /// Takes two rounds for a lease with its key, and revokes one that has not got the key.
+    /// Takes two rounds for a lease with its key.
     private static CompletableFuture<Result> inOldFormat(Command command, Proposer next) {
         if (!(command instanceof WrappedCommand.WithLease(GrantLease grant, Transaction txn))) {
             return next.propose(command);
         }
-        return next.propose(grant)
-                .thenCompose(_ -> {
-                    CompletableFuture<Result> put = next.propose(txn);
-                    return put.exceptionally(_ -> new Result.Done(0))
-                            .thenCompose(result ->
-                                    result instanceof Result.TxnDone done && done.succeeded()
-                                            ? CompletableFuture.completedFuture(
-                                                    new Result.LeaseGranted(
-                                                            done.revision(),
-                                                            grant.id(),
-                                                            grant.ttlSeconds()))
-                                            : next.propose(new RevokeLease(grant.id()))
-                                                    .thenCompose(_ -> put));
+        return next.propose(grant).thenCompose(_ -> settle(grant, next.propose(txn), next));
+    }
+
+    /// Revokes a lease that has not got its key.
+    private static CompletableFuture<Result> settle(
+            GrantLease grant, CompletableFuture<Result> put, Proposer next) {
+        return put.exceptionally(_ -> new Result.Done(0))
+                .thenCompose(result -> {
+                    if (result instanceof Result.TxnDone done && done.succeeded()) {
+                        return CompletableFuture.completedFuture(
+                                new Result.LeaseGranted(
+                                        done.revision(), grant.id(), grant.ttlSeconds()));
+                    }
+                    return next.propose(new RevokeLease(grant.id())).thenCompose(_ -> put);
                 });
+    }
+
+    private static boolean keepsAValue(List<Put> puts) {
+        for (Put put : puts) {
+            if (put.ignoreValue()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The most that puts add to the history. One that keeps its value stores it again.
