@@ -53,8 +53,7 @@ class FlowControlTest {
                         metrics.scrape()
                                 .lines()
                                 .filter(line ->
-                                        line.matches(
-                                                "apiserver_flowcontrol_current_(inqueue|executing).*")))
+                                        line.matches("api.*_current_(inqueue|executing).*")))
                 .isNotEmpty()
                 .allMatch(line -> line.endsWith(" 0.0"));
     }

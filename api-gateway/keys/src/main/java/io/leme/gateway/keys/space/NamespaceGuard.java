@@ -33,11 +33,7 @@ import java.util.function.Function;
 ///
 /// Threads: any.
 final class NamespaceGuard {
-    /// The failure of work that has changed nothing, because the namespace has changed or a further
-    /// condition has failed.
-    static final StoreException UNMET =
-            new StoreException(
-                    ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "a condition has failed");
+    private static final String UNMET = "a condition has failed";
 
     private final SpaceContext context;
     private final String name;
@@ -90,7 +86,14 @@ final class NamespaceGuard {
         return await(sender -> run(operation, List.of(), sender), author);
     }
 
-    /// Does work on this thread, and again whenever it fails with [#UNMET].
+    /// The end of work that has changed nothing, because the namespace has changed or a further
+    /// condition has failed.
+    static <T> CompletableFuture<T> unmet() {
+        return CompletableFuture.failedFuture(
+                new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, UNMET));
+    }
+
+    /// Does work on this thread, and again whenever it fails with [#unmet].
     <T> T await(Function<Sender, CompletableFuture<T>> work, Author author) {
         while (true) {
             Optional<T> done = attempt(work, author);
@@ -102,12 +105,13 @@ final class NamespaceGuard {
 
     /// Does work on this thread.
     ///
-    /// @return empty if it has failed with [#UNMET]
+    /// @return empty if it has failed with [#unmet]
     <T> Optional<T> attempt(Function<Sender, CompletableFuture<T>> work, Author author) {
         try {
             return Optional.of(work.apply(context.store().waiting(author)).join());
         } catch (CompletionException failure) {
-            if (!UNMET.equals(failure.getCause())) {
+            if (!(failure.getCause() instanceof StoreException store
+                    && store.text().equals(UNMET))) {
                 throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
             }
         }
@@ -214,7 +218,7 @@ final class NamespaceGuard {
                 .thenCompose(response ->
                         response.getSucceeded()
                                 ? CompletableFuture.completedFuture(response)
-                                : CompletableFuture.failedFuture(UNMET));
+                                : unmet());
     }
 
     private CompletableFuture<Done> unguarded(RequestOp operation, Sender sender) {
@@ -251,7 +255,7 @@ final class NamespaceGuard {
                                     && found.getKvs(0).getModRevision()
                                             == unchanged.getModRevision()
                             ? CompletableFuture.completedFuture(read)
-                            : CompletableFuture.failedFuture(UNMET);
+                            : unmet();
                 });
     }
 

@@ -113,7 +113,7 @@ public final class NamespaceLeases {
         }
         LeaseIds known = ids.withoutReads();
         if (!known.isKnown()) {
-            return CompletableFuture.failedFuture(NamespaceGuard.UNMET);
+            return NamespaceGuard.unmet();
         }
         var grant =
                 RecordedGrant.newBuilder()
@@ -129,7 +129,7 @@ public final class NamespaceLeases {
                 .thenCompose(granted -> {
                     usage.noteWrite();
                     return granted.getID() == 0
-                            ? CompletableFuture.failedFuture(NamespaceGuard.UNMET)
+                            ? NamespaceGuard.unmet()
                             : CompletableFuture.completedFuture(
                                     granted.toBuilder().setID(id).build());
                 });

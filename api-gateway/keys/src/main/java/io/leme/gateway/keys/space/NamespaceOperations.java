@@ -53,7 +53,7 @@ record NamespaceOperations(
             Sender sender) {
         RequestOp stored = translation.of(sender).stored(operation, attachable);
         if (conditions.size() > MAX_CONDITIONS) {
-            return CompletableFuture.failedFuture(NamespaceGuard.UNMET);
+            return NamespaceGuard.unmet();
         }
         if (!Operations.isWrite(stored)) {
             return guard.run(stored, conditions, sender)

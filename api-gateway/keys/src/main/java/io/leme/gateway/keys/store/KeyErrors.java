@@ -28,9 +28,6 @@ public final class KeyErrors {
     private static final Pattern EXCEEDED =
             Pattern.compile("etcdserver: key space exceeded: (keys|bytes|leases): (.*)");
 
-    private static final StoreException NEEDS_THREAD =
-            new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "the call has to wait");
-
     private KeyErrors() {}
 
     public static StoreException rejected(ErrorCode code, String text) {
@@ -43,7 +40,8 @@ public final class KeyErrors {
 
     /// For a [Sender] that may not wait.
     public static StoreException needsThread() {
-        return NEEDS_THREAD;
+        return new StoreException(
+                ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "the call has to wait");
     }
 
     /// For a write whose response can't be given.
