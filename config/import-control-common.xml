@@ -47,6 +47,11 @@
     <allow pkg="com.google.protobuf"/>
   </subpackage>
 
+  <subpackage name="recipe">
+    <allow pkg="com.google.protobuf"/>
+    <allow pkg="io.leme.wire"/>
+  </subpackage>
+
   <subpackage name="rocksdb">
     <allow pkg="io.leme.common.file"/>
     <allow pkg="org.rocksdb"/>

@@ -84,7 +84,8 @@ final class LayersTest {
     void theStoreIsReachedThroughTheClientAlone() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(KMS, KEYS, "io.leme.common.etcdjson")
+                .resideOutsideOfPackages(
+                        KMS, KEYS, "io.leme.common.etcdjson", "io.leme.common.recipe")
                 .and()
                 .haveNameNotMatching(".*[.]GrpcSpaceWatches([$].*)?")
                 .should()

@@ -15,6 +15,8 @@ import io.grpc.health.v1.HealthGrpc;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LinkProxy;
+import io.leme.wire.lock.LockGrpc;
+import io.leme.wire.lock.LockRequest;
 import io.leme.wire.rpc.CompactionRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
@@ -193,6 +195,74 @@ class KeysInAnOutageTest {
     }
 
     @Test
+    @Tag("slow")
+    void aWaiterKeepsItsPlaceThroughALongOutage() throws Exception {
+        try (var checked =
+                cluster.gatewayOn("http://127.0.0.1:" + proxy.port(), "--max-rule-age=1s")) {
+            String holder = lock();
+            json(cluster.admin("POST", holder, ""));
+            var waiter =
+                    LockGrpc.newFutureStub(
+                                    cluster.channel(
+                                            checked,
+                                            "token",
+                                            "root-token",
+                                            "leme-namespace",
+                                            namespace))
+                            .lock(lockRequest("job"));
+            awaitQueue(2);
+
+            loseStore();
+            // Each takes as long as the gateway waits for the store, or for its rules.
+            for (int i = 0; i < 2; i++) {
+                assertThat(checked.send("PUT", "/kv/" + namespace + "/a", "").statusCode())
+                        .isEqualTo(503);
+            }
+            json(cluster.admin("DELETE", holder, ""));
+            assertThat(waiter).isNotDone();
+            reachable.set(true);
+
+            assertThat(waiter.get().getKey().toStringUtf8()).startsWith("job/");
+        }
+    }
+
+    @Test
+    void aGatewayThatStopsLetsItsWaitersLeaveAndCallAgain() throws Exception {
+        json(cluster.admin("POST", lock(), ""));
+        var waiter = LockGrpc.newFutureStub(channel()).lock(lockRequest("job"));
+        awaitQueue(2);
+
+        gateway.close();
+
+        assertThatThrownBy(waiter::get)
+                .hasMessageEndingWith("UNAVAILABLE: there is no connection available");
+        assertThat(cluster.get("/kv/" + namespace + "/?prefix=job/").path("items")).hasSize(1);
+    }
+
+    @Test
+    void aGatewayThatStopsRefusesNoFreeLock() throws Exception {
+        var locks = LockGrpc.newBlockingStub(channel());
+        var names = new AtomicInteger();
+        List<Future<?>> callers = new ArrayList<>();
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int i = 0; i < 8; i++) {
+                callers.add(
+                        threads.submit(() -> {
+                            while (true) {
+                                var _ = locks.lock(lockRequest("job" + names.incrementAndGet()));
+                            }
+                        }));
+            }
+            eventually(() -> names.get() > 50);
+            gateway.close();
+        }
+
+        assertThat(callers)
+                .allSatisfy(each ->
+                        assertThat(each.exceptionNow()).hasCauseInstanceOf(IOException.class));
+    }
+
+    @Test
     void healthFollowsTheStoreAndNeedsNoLogin() throws Exception {
         try (var checked =
                 cluster.gatewayOn("http://127.0.0.1:" + proxy.port(), "--max-rule-age=1s")) {
@@ -291,6 +361,10 @@ class KeysInAnOutageTest {
                                 .method(method, HttpRequest.BodyPublishers.noBody())
                                 .build(),
                         HttpResponse.BodyHandlers.ofString());
+    }
+
+    private static LockRequest lockRequest(String name) {
+        return LockRequest.newBuilder().setName(ByteString.copyFromUtf8(name)).build();
     }
 
     private static PutRequest put(String key) {

@@ -92,6 +92,40 @@ class LocksOverRestTest {
     }
 
     @Test
+    void aWaiterIsToldThatAnotherCallOfItsLeaseHasTakenItsKeyAlong() throws Exception {
+        String lock = "/locks/" + namespace + "/job";
+        json(cluster.admin("POST", lock + "?ttl=1h", ""));
+        String lease =
+                json(cluster.admin("POST", "/leases/" + namespace + "?ttl=1h", ""))
+                        .path("lease")
+                        .asText();
+        var patient = post(lock + "?wait=10m&lease=" + lease);
+        assertEventually(() -> assertThat(cluster.get(keys).path("items")).hasSize(2));
+
+        assertThat(code("POST", lock + "?wait=10ms&lease=" + lease)).isEqualTo(409);
+
+        assertThat(patient.get().statusCode()).isEqualTo(409);
+        assertThat(patient.get().body()).contains("another call of the same lease");
+    }
+
+    @Test
+    void aLockWhoseLeaseCannotBeRenewedMayBeHeld() throws Exception {
+        try (var proxy = new RefusingProxy(cluster.endpoint(), "LeaseKeepAlive");
+                var gateway = cluster.gatewayOn("http://127.0.0.1:" + proxy.port())) {
+            String lease =
+                    json(cluster.admin("POST", "/leases/" + namespace + "?ttl=1h", ""))
+                            .path("lease")
+                            .asText();
+            String lock = "/locks/" + namespace + "/job";
+
+            var reply = gateway.send("POST", lock + "?lease=" + lease, "");
+
+            assertThat(reply.statusCode()).isEqualTo(504);
+            assertThat(cluster.get(lock).path("lease").asText()).isEqualTo(lease);
+        }
+    }
+
+    @Test
     void aHolderThatAsksAgainKeepsItsTokenAndGetsTheValue() throws Exception {
         String lock = "/locks/" + namespace + "/job";
         JsonNode first = json(cluster.admin("POST", lock + "?ttl=1h", "first"));

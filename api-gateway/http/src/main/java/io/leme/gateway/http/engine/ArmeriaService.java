@@ -23,6 +23,7 @@ import io.leme.gateway.http.Handler;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.ReplyEnd;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.StatusReply;
 import io.leme.gateway.http.engine.WatchWriteBatcher.WatchWriteScheduler;
@@ -206,7 +207,11 @@ final class ArmeriaService implements HttpService {
             Reply reply =
                     RequestMemory.with(call.memory(), () -> handler.handle(new Exchange(request)));
             call.body().release();
-            if (awaited && (reply instanceof Reply.Stream || reply instanceof Reply.Upgrade)) {
+            // The drain ends a wait, and then has to let its reply out.
+            boolean waits =
+                    reply instanceof Reply.Stream stream
+                            && stream.source().pendingReply().isPresent();
+            if (awaited && !waits && ReplyEnd.isPending(reply)) {
                 awaited = false;
                 drain.leave();
             }

@@ -35,11 +35,6 @@ final class GrpcReplies {
         return new Reply.Full(Reply.OK, COMPLETE, GrpcFrames.framed(response));
     }
 
-    /// The response of a call that has to wait for it.
-    static Reply pending(OpenCall call, OpenCall.Work<MessageLite> response) {
-        return CallSource.pending(call, () -> of(response.run()), GrpcReplies::failure);
-    }
-
     /// @param failure a [StoreException] or an [ApiException]
     static Reply.Full failure(RuntimeException failure) {
         return failure(List.of(), etcd(failure));

@@ -2,52 +2,43 @@ package io.leme.gateway.keys.grpc;
 
 import static io.leme.gateway.keys.grpc.GrpcFrames.LARGE;
 import static io.leme.gateway.keys.grpc.GrpcFrames.SMALL;
-import static io.leme.gateway.keys.grpc.GrpcMethod.unary;
 import static io.leme.gateway.keys.space.KeyRight.DELETE;
 import static io.leme.gateway.keys.space.KeyRight.LIST;
 import static io.leme.gateway.keys.space.KeyRight.TO_LOCK;
 import static io.leme.gateway.keys.space.KeyRight.WATCH;
 
-import com.google.protobuf.ByteString;
+import com.google.protobuf.GeneratedMessage;
 import com.google.protobuf.MessageLite;
-import io.leme.client.error.ErrorCode;
+import com.google.protobuf.Parser;
+import io.leme.common.recipe.Recipes;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
+import io.leme.gateway.keys.space.CallSource;
+import io.leme.gateway.keys.space.CallerKeys;
 import io.leme.gateway.keys.space.KeyCaller;
-import io.leme.gateway.keys.space.KeyLock;
+import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.store.KeyErrors;
-import io.leme.gateway.keys.store.Operations;
+import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.election.CampaignRequest;
-import io.leme.wire.election.CampaignResponse;
-import io.leme.wire.election.LeaderKey;
 import io.leme.wire.election.LeaderRequest;
 import io.leme.wire.election.LeaderResponse;
 import io.leme.wire.election.ProclaimRequest;
-import io.leme.wire.election.ProclaimResponse;
 import io.leme.wire.election.ResignRequest;
-import io.leme.wire.election.ResignResponse;
-import io.leme.wire.kv.Event;
-import io.leme.wire.kv.KeyValue;
 import io.leme.wire.lock.LockRequest;
-import io.leme.wire.lock.LockResponse;
 import io.leme.wire.lock.UnlockRequest;
-import io.leme.wire.lock.UnlockResponse;
-import io.leme.wire.rpc.LeaseGrantRequest;
-import io.leme.wire.rpc.RangeResponse;
-import io.leme.wire.rpc.ResponseHeader;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Optional;
+import java.util.function.BiFunction;
 
 /// The services Lock and Election of etcd.
 record LockMethods(GatewayHeaders headers) {
-    /// Of the lease that a call gets if it names none, as in etcd.
-    private static final long SESSION_SECONDS = 60;
-
     /// The client ends the wait.
     private static final Duration UNLIMITED = Duration.ofDays(36_500);
 
@@ -55,158 +46,100 @@ record LockMethods(GatewayHeaders headers) {
     private static final String ELECTION = "/v3electionpb.Election/";
 
     void addTo(Map<String, GrpcMethod> all) {
+        all.put(LOCK + "Lock", waiting(LockRequest.parser(), SMALL, Recipes::lock));
         all.put(
-                LOCK + "Lock",
-                GrpcMethod.of(LockRequest.parser(), SMALL, TO_LOCK, true, this::lock));
-        all.put(LOCK + "Unlock", unary(UnlockRequest.parser(), DELETE, this::unlock));
-        all.put(
-                ELECTION + "Campaign",
-                GrpcMethod.of(CampaignRequest.parser(), LARGE, TO_LOCK, true, this::campaign));
+                LOCK + "Unlock",
+                brief(UnlockRequest.parser(), SMALL, List.of(DELETE), Recipes::unlock));
+        all.put(ELECTION + "Campaign", waiting(CampaignRequest.parser(), LARGE, Recipes::campaign));
         all.put(
                 ELECTION + "Proclaim",
-                GrpcMethod.of(ProclaimRequest.parser(), LARGE, TO_LOCK, false, this::proclaim));
-        all.put(ELECTION + "Resign", unary(ResignRequest.parser(), DELETE, this::resign));
-        all.put(ELECTION + "Leader", unary(LeaderRequest.parser(), LIST, this::leader));
+                brief(ProclaimRequest.parser(), LARGE, TO_LOCK, Recipes::proclaim));
+        all.put(
+                ELECTION + "Resign",
+                brief(ResignRequest.parser(), SMALL, List.of(DELETE), Recipes::resign));
+        all.put(
+                ELECTION + "Leader",
+                brief(LeaderRequest.parser(), SMALL, List.of(LIST), Recipes::leader));
         all.put(
                 ELECTION + "Observe",
                 GrpcMethod.of(
                         LeaderRequest.parser(), SMALL, List.of(WATCH, LIST), true, this::observe));
     }
 
-    private Reply lock(LockRequest request, NamespaceKeys keys, KeyCaller caller) {
-        var lock = new KeyLock(keys, caller, request.getName());
-        KeyLock.Ticket ticket =
-                lock.join(session(request.getLease(), keys, caller), ByteString.EMPTY, true);
-        return whenHeld(
-                lock,
-                ticket,
-                header -> LockResponse.newBuilder().setHeader(header).setKey(ticket.key()).build());
+    private <T extends GeneratedMessage> GrpcMethod brief(
+            Parser<T> parser,
+            int maxBytes,
+            List<KeyRight> rights,
+            BiFunction<Recipes, T, MessageLite> method) {
+        return GrpcMethod.of(
+                parser,
+                maxBytes,
+                rights,
+                false,
+                (request, keys, caller) ->
+                        GrpcReplies.of(
+                                method.apply(
+                                        new Recipes(new CallerKeys(keys, caller, headers::at)),
+                                        request)));
     }
 
-    private MessageLite unlock(UnlockRequest request, NamespaceKeys keys, KeyCaller caller) {
-        long revision = keys.run(Operations.delete(request.getKey()), caller).revision();
-        return UnlockResponse.newBuilder().setHeader(headers.at(revision)).build();
+    private <T extends GeneratedMessage, R extends MessageLite> GrpcMethod waiting(
+            Parser<T> parser, int maxBytes, BiFunction<Recipes, T, Recipes.Claim<R>> method) {
+        return GrpcMethod.of(
+                parser,
+                maxBytes,
+                TO_LOCK,
+                true,
+                (request, keys, caller) -> {
+                    var own = new CallerKeys(keys, caller, headers::at);
+                    Recipes.Claim<R> claim = method.apply(new Recipes(own), request);
+                    // A free lock needs no open call, which a gateway that stops would end.
+                    Optional<R> held = claim.ticket().heldAtOnce().map(claim.response());
+                    if (held.isPresent()) {
+                        return GrpcReplies.of(held.get());
+                    }
+                    OpenCall call = own.open(claim.ticket());
+                    return CallSource.pending(
+                            call,
+                            () -> GrpcReplies.of(claim.await(own.during(call, UNLIMITED))),
+                            LockMethods::refusal);
+                });
     }
 
-    private Reply campaign(CampaignRequest request, NamespaceKeys keys, KeyCaller caller) {
-        var lock = new KeyLock(keys, caller, request.getName());
-        long lease = session(request.getLease(), keys, caller);
-        KeyLock.Ticket ticket = lock.join(lease, request.getValue(), true);
-        var leader =
-                LeaderKey.newBuilder()
-                        .setName(request.getName())
-                        .setKey(ticket.key())
-                        .setRev(ticket.revision())
-                        .setLease(lease);
-        return whenHeld(
-                lock,
-                ticket,
-                header ->
-                        CampaignResponse.newBuilder().setHeader(header).setLeader(leader).build());
-    }
-
-    private Reply whenHeld(
-            KeyLock lock, KeyLock.Ticket ticket, Function<ResponseHeader, MessageLite> response) {
-        OpenCall call = lock.open(ticket);
-        return GrpcReplies.pending(
-                call,
-                () ->
-                        response.apply(
-                                headers.at(lock.await(ticket, call, UNLIMITED).orElseThrow())));
-    }
-
-    private Reply proclaim(ProclaimRequest request, NamespaceKeys keys, KeyCaller caller) {
-        LeaderKey leader = required(request.hasLeader(), request.getLeader());
-        long lease = session(leader.getLease(), keys, caller);
-        var lock = new KeyLock(keys, caller, leader.getName());
-        long revision = lock.proclaim(leader.getKey(), leader.getRev(), request.getValue(), lease);
-        return GrpcReplies.of(
-                ProclaimResponse.newBuilder().setHeader(headers.at(revision)).build());
-    }
-
-    private MessageLite resign(ResignRequest request, NamespaceKeys keys, KeyCaller caller) {
-        LeaderKey leader = required(request.hasLeader(), request.getLeader());
-        var lock = new KeyLock(keys, caller, leader.getName());
-        long revision = lock.resign(leader.getKey(), leader.getRev());
-        return ResignResponse.newBuilder().setHeader(headers.at(revision)).build();
-    }
-
-    private MessageLite leader(LeaderRequest request, NamespaceKeys keys, KeyCaller caller) {
-        RangeResponse oldest = new KeyLock(keys, caller, request.getName()).holder();
-        if (oldest.getKvsCount() == 0) {
-            throw KeyErrors.rejected(ErrorCode.UNKNOWN, "election: no leader");
-        }
-        return leader(oldest.getHeader().getRevision(), oldest.getKvs(0));
+    /// A waiter that the gateway has ended, as it does when it stops, has left the queue. It gets
+    /// the only words after which etcd's Go client sends a lock call again.
+    private static Reply.Full refusal(RuntimeException failure) {
+        return GrpcReplies.failure(
+                failure instanceof ApiException api
+                                && api.status().code() == StatusReason.SERVICE_UNAVAILABLE.code()
+                        ? ApiErrors.serviceUnavailable("there is no connection available")
+                        : failure);
     }
 
     private Reply observe(LeaderRequest request, NamespaceKeys keys, KeyCaller caller) {
+        var own = new CallerKeys(keys, caller, headers::at);
         OpenCall call = keys.open(caller);
-        var lock = new KeyLock(keys, caller, request.getName());
         return GrpcReplies.stream(
                 call,
-                sink -> {
-                    while (true) {
-                        observeTerm(lock, call, sink);
-                    }
-                });
+                sink ->
+                        new Recipes(own)
+                                .observe(
+                                        request,
+                                        own.during(call, UNLIMITED),
+                                        leader -> send(leader, call, sink)));
     }
 
-    /// Sends each value of the present leader or else of the next one, until its key is deleted.
-    private void observeTerm(KeyLock lock, OpenCall call, Reply.Sink sink)
-            throws InterruptedException {
-        RangeResponse oldest = lock.holder();
-        ByteString[] leader = {
-            Operations.first(oldest).map(KeyValue::getKey).orElse(ByteString.EMPTY)
-        };
-        List<Message> responses = new ArrayList<>();
-        Operations.first(oldest)
-                .ifPresent(kv ->
-                        responses.add(
-                                Message.of(
-                                        GrpcFrames.framed(
-                                                leader(oldest.getHeader().getRevision(), kv)))));
-        call.send(sink, responses);
-        lock.watch(
-                oldest.getHeader().getRevision() + 1,
-                call,
-                response -> {
-                    for (Event event : response.getEventsList()) {
-                        if (leader[0].isEmpty() || leader[0].equals(event.getKv().getKey())) {
-                            leader[0] = event.getKv().getKey();
-                            if (event.getType() == Event.EventType.DELETE) {
-                                return true;
-                            }
-                            responses.add(
-                                    Message.of(
-                                            GrpcFrames.framed(
-                                                    leader(
-                                                            event.getKv().getModRevision(),
-                                                            event.getKv()))));
-                            call.send(sink, responses);
-                        }
-                    }
-                    return false;
-                });
-    }
-
-    private LeaderResponse leader(long revision, KeyValue kv) {
-        return LeaderResponse.newBuilder().setHeader(headers.at(revision)).setKv(kv).build();
-    }
-
-    private static long session(long lease, NamespaceKeys keys, KeyCaller caller) {
-        return lease != 0
-                ? lease
-                : keys.leases()
-                        .grant(
-                                LeaseGrantRequest.newBuilder().setTTL(SESSION_SECONDS).build(),
-                                caller)
-                        .getID();
-    }
-
-    private static LeaderKey required(boolean given, LeaderKey leader) {
-        if (!given) {
-            throw KeyErrors.rejected(ErrorCode.UNKNOWN, "\"leader\" field must be provided");
+    /// A failure ends the call, because a repeated watcher would go on after the lost value.
+    private static boolean send(LeaderResponse leader, OpenCall call, Reply.Sink sink) {
+        try {
+            call.send(sink, new ArrayList<>(List.of(Message.of(GrpcFrames.framed(leader)))));
+            return true;
+        } catch (InterruptedException _) {
+            call.close();
+            throw KeyErrors.cancelled();
+        } catch (ApiException failure) {
+            call.fail(failure);
+            throw failure;
         }
-        return leader;
     }
 }

@@ -3,12 +3,13 @@ package io.leme.gateway.keys.rest;
 import com.google.protobuf.ByteString;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
+import io.leme.common.recipe.LockQueue;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.StatusReply;
 import io.leme.gateway.keys.space.CallSource;
+import io.leme.gateway.keys.space.CallerKeys;
 import io.leme.gateway.keys.space.KeyCaller;
-import io.leme.gateway.keys.space.KeyLock;
 import io.leme.gateway.keys.space.KeyRequest;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
@@ -20,6 +21,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.kv.KeyValue;
+import io.leme.wire.rpc.ResponseHeader;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -44,13 +46,16 @@ record RestLocks(RestTarget target, Request request) {
                 target.ttlSeconds()
                         .map(seconds -> keys.leases().grantImplicit(seconds, caller).getID())
                         .orElseGet(this::lease);
-        var lock = new KeyLock(keys, caller, target.name());
+        CallerKeys own = own(keys, caller);
         Runnable abandon = () -> target.ttlSeconds().ifPresent(_ -> keys.leases().abandon(lease));
-        KeyLock.Ticket ticket;
+        LockQueue.Ticket ticket;
         OpenCall call;
         try {
-            ticket = lock.join(lease, value, wait.isPositive());
-            call = lock.open(ticket);
+            ticket = new LockQueue(own, target.name()).join(lease, value, wait.isPositive());
+            if (ticket.heldAtOnce().isPresent()) {
+                return held(true, ticket, keys, lease);
+            }
+            call = own.open(ticket);
         } catch (StoreException | ApiException failure) {
             abandon.run();
             throw failure;
@@ -58,7 +63,7 @@ record RestLocks(RestTarget target, Request request) {
         target.ttlSeconds().ifPresent(_ -> call.renewWhileOpen(lease));
         return CallSource.pending(
                 call,
-                () -> held(lock.await(ticket, call, wait).isPresent(), ticket, keys, lease),
+                () -> held(ticket.await(own.during(call, wait)).isPresent(), ticket, keys, lease),
                 failure -> {
                     abandon.run();
                     return StatusReply.json(KeyErrors.statusOf(failure).status());
@@ -66,7 +71,7 @@ record RestLocks(RestTarget target, Request request) {
     }
 
     /// The holder begins with the whole time to live.
-    private Reply.Full held(boolean held, KeyLock.Ticket ticket, NamespaceKeys keys, long lease) {
+    private Reply.Full held(boolean held, LockQueue.Ticket ticket, NamespaceKeys keys, long lease) {
         if (!held) {
             throw ApiErrors.of(
                     StatusReason.CONFLICT,
@@ -85,7 +90,7 @@ record RestLocks(RestTarget target, Request request) {
         }
         return KeyJson.reply(json ->
                 json.bytes("key", ticket.key())
-                        .number("token", ticket.revision())
+                        .number("token", ticket.token())
                         .lease(lease)
                         .number("ttl", seconds));
     }
@@ -93,7 +98,7 @@ record RestLocks(RestTarget target, Request request) {
     private Reply holder(NamespaceKeys keys, KeyCaller caller) {
         target.allow();
         KeyValue kv =
-                Operations.first(new KeyLock(keys, caller, target.name()).holder())
+                Operations.first(new LockQueue(own(keys, caller), target.name()).holder())
                         .orElseThrow(() ->
                                 ApiErrors.of(
                                         StatusReason.NOT_FOUND,
@@ -111,7 +116,8 @@ record RestLocks(RestTarget target, Request request) {
         long lease = lease();
         NamespaceKeys.Result result =
                 keys.run(
-                        Operations.delete(new KeyLock(keys, caller, target.name()).key(lease)),
+                        Operations.delete(
+                                new LockQueue(own(keys, caller), target.name()).key(lease)),
                         caller);
         if (result.response().getResponseDeleteRange().getDeleted() == 0) {
             throw ApiErrors.of(
@@ -119,6 +125,13 @@ record RestLocks(RestTarget target, Request request) {
         }
         keys.leases().release(lease);
         return KeyJson.reply(json -> json.number("revision", result.revision()));
+    }
+
+    private static CallerKeys own(NamespaceKeys keys, KeyCaller caller) {
+        return new CallerKeys(
+                keys,
+                caller,
+                revision -> ResponseHeader.newBuilder().setRevision(revision).build());
     }
 
     private long lease() {

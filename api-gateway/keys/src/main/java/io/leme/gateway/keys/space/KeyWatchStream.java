@@ -114,6 +114,14 @@ public final class KeyWatchStream implements AutoCloseable {
         return Optional.ofNullable(failure);
     }
 
+    /// Throws the [#failure], if there is one.
+    void check() {
+        RuntimeException ended = failure;
+        if (ended != null) {
+            throw ended;
+        }
+    }
+
     /// The responses that have arrived; the call is woken for the next. Those that were taken
     /// before must need no more memory.
     public List<byte[]> take() {
@@ -181,10 +189,7 @@ public final class KeyWatchStream implements AutoCloseable {
     public WatchResponse awaitCreated() throws InterruptedException {
         List<WatchResponse> responses = List.of();
         while (responses.isEmpty()) {
-            RuntimeException ended = failure;
-            if (ended != null) {
-                throw ended;
-            }
+            check();
             responses = await(Duration.ofNanos(Long.MAX_VALUE));
         }
         early = responses.subList(1, responses.size());

@@ -50,6 +50,7 @@ public final class NamespaceLeases {
     private final SpaceLayout layout;
     private final LeaseIds ids;
     private final KeyUsage usage;
+    private final Cleanup cleanup = new Cleanup();
 
     NamespaceLeases(
             SpaceContext context,
@@ -138,7 +139,11 @@ public final class NamespaceLeases {
     /// Revokes an implicit lease of which the client will not learn, so that its key does not block
     /// a lock. Its ID is random, so a late attempt can't hit another lease.
     public void abandon(long id) {
-        Cleanup.untilDone("revoke an abandoned lease", () -> store.revokeIfPresent(ids.stored(id)));
+        cleanup.untilDone("revoke an abandoned lease", () -> store.revokeIfPresent(ids.stored(id)));
+    }
+
+    Cleanup cleanup() {
+        return cleanup;
     }
 
     /// Renews an implicit lease, if it was granted for so many seconds.

@@ -3,16 +3,12 @@ package io.leme.gateway.keys.space;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.keys.store.KeyErrors;
-import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.rpc.ResponseHeader;
-import io.leme.wire.rpc.WatchCreateRequest;
-import io.leme.wire.rpc.WatchRequest;
-import io.leme.wire.rpc.WatchResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,6 +39,7 @@ public final class OpenCall implements AutoCloseable {
     private final Semaphore signal = new Semaphore(0);
     private volatile Runnable onWake = this::signal;
     private volatile @Nullable ApiException failure;
+    private volatile boolean outlastsOutages;
     private @Nullable KeyWatchStream stream;
     private boolean charged;
     private long renewed;
@@ -146,8 +143,16 @@ public final class OpenCall implements AutoCloseable {
         }
     }
 
+    /// Keeps the call open while its rights can't be confirmed. It must then confirm them itself
+    /// before it does or shows anything.
+    void outlastOutages() {
+        outlastsOutages = true;
+    }
+
     void unconfirmed(ApiException refusal) {
-        fail(refusal);
+        if (!outlastsOutages || !Cleanup.isPassing(refusal)) {
+            fail(refusal);
+        }
     }
 
     /// Opens a stream of the store in the place of the last one.
@@ -158,32 +163,6 @@ public final class OpenCall implements AutoCloseable {
         closeStream();
         stream = new KeyWatchStream(this, header);
         return stream;
-    }
-
-    /// Passes the responses for some watchers on, until `isLast` says so or the time is over. It
-    /// also returns when the store ends a watcher or the stream.
-    void watchUntil(List<WatchCreateRequest> watchers, WaitLimit limit, Visitor isLast)
-            throws InterruptedException {
-        try (KeyWatchStream opened = watch(ResponseHeader.getDefaultInstance())) {
-            for (WatchCreateRequest each : watchers) {
-                opened.send(WatchRequest.newBuilder().setCreateRequest(each).build());
-            }
-            while (!limit.isOver() && opened.failure().isEmpty()) {
-                for (WatchResponse response : opened.await(limit.left())) {
-                    if (response.getCanceled() || isLast.test(response)) {
-                        return;
-                    }
-                }
-            }
-            // The next attempt may fail in the same way.
-            await(Duration.ofNanos(Math.min(PAUSE.toNanos(), limit.leftNanos())));
-        }
-    }
-
-    /// Takes the responses of a stream of the store.
-    @FunctionalInterface
-    public interface Visitor {
-        boolean test(WatchResponse response) throws InterruptedException;
     }
 
     /// For a call that has no thread: [#wake] runs this from now on, which must not block.

@@ -4,6 +4,8 @@ import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.KeyRange;
+import io.leme.client.watch.WatchBatch;
+import io.leme.client.watch.WatchListener;
 import io.leme.client.watch.WatchRequest;
 import io.leme.client.watch.Watcher;
 import io.leme.machinery.meta.status.ApiErrors;
@@ -14,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /// the client compares revisions and lineage whenever that watcher resumes.
 ///
 /// Threads: any.
-final class RewindWatch implements AutoCloseable {
+final class RewindWatch implements WatchListener, AutoCloseable {
     private final SpaceContext context;
     private final Runnable onRewind;
     private volatile boolean seen;
@@ -40,11 +42,20 @@ final class RewindWatch implements AutoCloseable {
         if (!running) {
             running = true;
             var request = WatchRequest.of(KeyRange.single(ByteSequence.utf8(context.root())));
-            watcher = context.store().client().watches().watch(request, _ -> {}, this::failed);
+            watcher = context.store().client().watches().watch(request, this);
         }
     }
 
-    private void failed(StoreException failure) {
+    @Override
+    public void onEvents(WatchBatch batch) {}
+
+    @Override
+    public void onCompacted(long compactRevision) {
+        running = false;
+    }
+
+    @Override
+    public void onError(StoreException failure) {
         running = false;
         if (failure.is(ErrorReason.FUTURE_REVISION)) {
             seen = true;

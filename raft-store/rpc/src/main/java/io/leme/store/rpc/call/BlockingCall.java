@@ -3,6 +3,7 @@ package io.leme.store.rpc.call;
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 
@@ -45,7 +46,7 @@ public final class BlockingCall {
                                 .wrap(() -> {
                                     try {
                                         steps.send();
-                                    } catch (StatusException failure) {
+                                    } catch (StatusException | StatusRuntimeException failure) {
                                         observer.onError(withoutCode(failure));
                                     } catch (RuntimeException failure) {
                                         observer.onError(Responder.error(failure));
@@ -57,11 +58,11 @@ public final class BlockingCall {
         return Status.UNKNOWN.withDescription(text).asException();
     }
 
-    private static StatusException withoutCode(StatusException failure) {
-        return failure.getStatus().getCode() == Status.Code.CANCELLED
-                ? failure
-                : Status.UNKNOWN
-                        .withDescription(failure.getStatus().getDescription())
-                        .asException();
+    private static StatusException withoutCode(Exception failure) {
+        Status status = Status.fromThrowable(failure);
+        return (status.getCode() == Status.Code.CANCELLED
+                        ? status
+                        : Status.UNKNOWN.withDescription(status.getDescription()))
+                .asException();
     }
 }

@@ -1,104 +1,133 @@
 package io.leme.store.rpc.recipe;
 
-import com.google.protobuf.ByteString;
 import io.grpc.Channel;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
 import io.grpc.stub.BlockingClientCall;
-import io.leme.store.error.StoreError;
-import io.leme.store.rpc.call.Statuses;
-import io.leme.wire.kv.Event;
-import io.leme.wire.rpc.DeleteRangeRequest;
-import io.leme.wire.rpc.DeleteRangeResponse;
+import io.leme.common.recipe.RecipeKeys;
+import io.leme.store.rpc.call.BlockingCall;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
-import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchGrpc;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// A blocking client of this member's own services, for recipes that take several requests. Calls
 /// are cancelled with the gRPC context in which they are made.
-public final class LoopbackClient {
-    private static final long SESSION_TTL_SECONDS = 60;
+public final class LoopbackClient implements RecipeKeys, RecipeKeys.Wait {
+    private static final Logger LOG = LoggerFactory.getLogger(LoopbackClient.class);
 
-    private final KVGrpc.KVBlockingV2Stub keys;
-    private final LeaseGrpc.LeaseBlockingV2Stub leases;
+    private final KVGrpc.KVBlockingStub keys;
+    private final LeaseGrpc.LeaseBlockingStub leases;
     private final WatchGrpc.WatchBlockingV2Stub watches;
 
-    /// Takes each event, with the header of its response. Returns true to end the watch.
-    @FunctionalInterface
-    interface EventVisitor {
-        boolean visit(ResponseHeader header, Event event) throws StatusException;
-    }
-
     public LoopbackClient(Channel channel) {
-        this.keys = KVGrpc.newBlockingV2Stub(channel);
-        this.leases = LeaseGrpc.newBlockingV2Stub(channel);
+        this.keys = KVGrpc.newBlockingStub(channel);
+        this.leases = LeaseGrpc.newBlockingStub(channel);
         this.watches = WatchGrpc.newBlockingV2Stub(channel);
     }
 
-    RangeResponse range(RangeRequest request) throws StatusException {
+    @Override
+    public RangeResponse range(RangeRequest request) {
         return keys.range(request);
     }
 
-    TxnResponse txn(TxnRequest request) throws StatusException {
+    /// Is not cancelled with the call, because the response is needed to delete the key then.
+    @Override
+    public TxnResponse txn(TxnRequest request) {
+        Context detached = Context.current().fork();
+        Context ofCall = detached.attach();
+        try {
+            return keys.txn(request);
+        } finally {
+            detached.detach(ofCall);
+        }
+    }
+
+    @Override
+    public void cleanUp(TxnRequest request) {
+        try {
+            var _ = txn(request);
+        } catch (StatusRuntimeException failure) {
+            LOG.warn("cannot delete a key; it ends with its lease: {}", failure.getMessage());
+        }
+    }
+
+    @Override
+    public long grant(LeaseGrantRequest request) {
+        return leases.leaseGrant(request).getID();
+    }
+
+    @Override
+    public long timeToLive(LeaseTimeToLiveRequest request) {
+        return leases.leaseTimeToLive(request).getTTL();
+    }
+
+    @Override
+    public boolean isAbandoned() {
+        return Context.current().isCancelled();
+    }
+
+    @Override
+    public RuntimeException failure(String text) {
+        return Status.UNKNOWN.withDescription(text).asRuntimeException();
+    }
+
+    @Override
+    public TxnResponse step(TxnRequest request) {
         return keys.txn(request);
     }
 
-    DeleteRangeResponse delete(ByteString key) throws StatusException {
-        return keys.deleteRange(DeleteRangeRequest.newBuilder().setKey(key).build());
+    @Override
+    public boolean isOver() {
+        return false;
     }
 
-    /// The given lease, or for 0 a new one of one minute, which is not renewed.
-    long session(long lease) throws StatusException {
-        return lease != 0
-                ? lease
-                : leases.leaseGrant(
-                                LeaseGrantRequest.newBuilder().setTTL(SESSION_TTL_SECONDS).build())
-                        .getID();
-    }
-
-    /// Passes the events from the start revision on to `events`, until that returns true.
-    ///
-    /// @throws StatusException when the watcher is cancelled by the server
-    void watch(WatchCreateRequest request, EventVisitor events) throws StatusException {
+    @Override
+    public void watch(List<WatchCreateRequest> watchers, Predicate<WatchResponse> isLast) {
         BlockingClientCall<WatchRequest, WatchResponse> call = watches.watch();
         try {
-            call.write(WatchRequest.newBuilder().setCreateRequest(request).build());
-            while (true) {
-                WatchResponse response = call.read();
-                if (response == null || response.getCanceled()) {
-                    throw ended(response);
-                }
-                for (Event event : response.getEventsList()) {
-                    if (events.visit(response.getHeader(), event)) {
-                        return;
-                    }
-                }
+            for (WatchCreateRequest each : watchers) {
+                call.write(WatchRequest.newBuilder().setCreateRequest(each).build());
             }
+            WatchResponse response;
+            do {
+                response = call.read();
+                if (response == null || (response.getCreated() && response.getCanceled())) {
+                    throw failure(
+                            response == null
+                                    ? "etcdserver: watch ended"
+                                    : response.getCancelReason());
+                }
+            } while (!isLast.test(response));
+        } catch (StatusException failure) {
+            throw failure.getStatus().asRuntimeException();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
-            throw Status.CANCELLED.withCause(stopping).asException();
+            throw Status.CANCELLED.withCause(stopping).asRuntimeException();
         } finally {
             call.cancel("the watch has ended", null);
         }
     }
 
-    private static StatusException ended(@Nullable WatchResponse last) {
-        if (last == null) {
-            return Status.UNAVAILABLE.withDescription("etcdserver: watch ended").asException();
+    static <T> T unchecked(BlockingCall.Steps<T> steps) {
+        try {
+            return steps.run();
+        } catch (StatusException failure) {
+            throw failure.getStatus().asRuntimeException();
         }
-        if (last.getCompactRevision() != 0) {
-            return Statuses.of(StoreError.COMPACTED).asException();
-        }
-        return Status.UNKNOWN.withDescription(last.getCancelReason()).asException();
     }
 }

@@ -1,8 +1,5 @@
-/// etcd's Lock and Election services, which are built on the KV, Lease and Watch services of this
-/// member.
-///
-/// They are the recipes of etcd's clients: each owner has a key under the name of the lock or the
-/// election, and the oldest key wins. So clients that run a recipe themselves share the same queue.
+/// etcd's Lock and Election services, which run `io.leme.common.recipe` on the KV, Lease and Watch
+/// services of this member.
 ///
 /// Each call runs on a virtual thread of its own, with the credentials of its caller.
 @NullMarked

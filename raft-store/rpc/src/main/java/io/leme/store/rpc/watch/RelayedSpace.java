@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.Metadata;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
+import io.leme.store.rpc.call.SpaceHeader;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.watch.EventSelection;
 import io.leme.store.watch.WatchHub;
@@ -18,14 +19,12 @@ import java.util.Optional;
 
 /// The key space of a watch stream whose responses a gateway passes on to a tenant.
 record RelayedSpace(WatchedSpace space, SpaceStream stream) {
-    private static final Metadata.Key<byte[]> SPACE =
-            Metadata.Key.of("leme-space-bin", Metadata.BINARY_BYTE_MARSHALLER);
     private static final Metadata.Key<String> CONFIRMATION =
             Metadata.Key.of("leme-space", Metadata.ASCII_STRING_MARSHALLER);
 
     /// Empty also for a malformed header, which then is not confirmed.
     static Optional<RelayedSpace> of(Metadata request, WatchHub hub) {
-        byte[] header = request.get(SPACE);
+        byte[] header = request.get(SpaceHeader.KEY);
         try {
             return Optional.ofNullable(header == null ? null : Space.parseFrom(header))
                     .filter(each -> each.hasStream() && each.getPrefix().isValidUtf8())

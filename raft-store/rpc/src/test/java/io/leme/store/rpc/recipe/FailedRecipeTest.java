@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import io.leme.fixtures.Eventually;
 import io.leme.store.rpc.call.LoopbackServer;
 import io.leme.store.rpc.call.Responder;
 import io.leme.wire.election.CampaignRequest;
@@ -14,8 +16,11 @@ import io.leme.wire.kv.KeyValue;
 import io.leme.wire.lock.LockGrpc;
 import io.leme.wire.lock.LockRequest;
 import io.leme.wire.rpc.KVGrpc;
-import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.LeaseGrpc;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.LeaseTimeToLiveResponse;
 import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
@@ -25,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Locks and campaigns of which a step fails after the key is in the queue.
@@ -32,10 +38,13 @@ class FailedRecipeTest {
     private static final ByteString NAME = ByteString.copyFromUtf8("queue");
     private static final long LEASE = 0x2a;
     private static final long CREATED = 7;
+    private static final long WRITTEN = 9;
 
+    private volatile long secondsLeft;
     private final FailingKeys keys = new FailingKeys();
     private final LoopbackServer store =
-            LoopbackServer.open(List.of(keys.bindService()), List.of(), 1024);
+            LoopbackServer.open(
+                    List.of(keys.bindService(), new Leases().bindService()), List.of(), 1024);
     private final LoopbackClient client = new LoopbackClient(store.channel());
     private final LoopbackServer recipes =
             LoopbackServer.open(
@@ -51,7 +60,7 @@ class FailedRecipeTest {
         store.close();
     }
 
-    /// Step 2 looks for older keys, and step 3 checks that the own key still exists.
+    /// Step 2 looks for older keys, and step 3 writes the own key, which another call has written.
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void aFailedLockDeletesItsKey(int step) {
@@ -61,7 +70,6 @@ class FailedRecipeTest {
         assertKeyDeleted();
     }
 
-    /// Step 2 proclaims the new value, and step 3 looks for older keys.
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
     void aFailedCampaignDeletesItsKey(int step) {
@@ -74,10 +82,25 @@ class FailedRecipeTest {
         assertKeyDeleted();
     }
 
+    @ParameterizedTest
+    @CsvSource({"-1, mutex: session is expired", "60, another call of the same lease"})
+    void aWaiterWhoseKeyIsGoneIsToldWhy(long secondsLeft, String text) {
+        keys.hasOwn = false;
+        this.secondsLeft = secondsLeft;
+
+        assertThatThrownBy(this::lock).hasMessageContaining(text);
+    }
+
     @Test
-    void aWaiterWhoseKeyHasExpiredGetsNoLock() {
-        assertThatThrownBy(this::lock).hasMessageContaining("mutex: session is expired");
-        assertThat(keys.deletions).isEmpty();
+    void aClientThatLeavesDuringItsJoinKeepsNoKey() {
+        keys.isFirst = true;
+        try (var call = Context.current().withCancellation()) {
+            keys.onStep = call::close;
+
+            assertThatThrownBy(() -> call.run(this::lock)).hasMessageContaining("CANCELLED");
+        }
+
+        Eventually.assertEventually(this::assertKeyDeleted);
     }
 
     private void lock() {
@@ -90,35 +113,49 @@ class FailedRecipeTest {
         assertThat(keys.deletions)
                 .singleElement()
                 .satisfies(txn -> {
-                    assertThat(txn.getCompare(0).getCreateRevision()).isEqualTo(CREATED);
+                    assertThat(txn.getCompare(0).getModRevision()).isEqualTo(WRITTEN);
                     assertThat(txn.getSuccess(0).getRequestDeleteRange().getKey().toStringUtf8())
                             .isEqualTo("queue/2a");
                 });
     }
 
-    /// The join finds the key behind an older one. After that the queue is empty.
+    private final class Leases extends LeaseGrpc.LeaseImplBase {
+        @Override
+        public void leaseTimeToLive(
+                LeaseTimeToLiveRequest request, StreamObserver<LeaseTimeToLiveResponse> caller) {
+            Responder.send(
+                    LeaseTimeToLiveResponse.newBuilder().setTTL(secondsLeft).build(), caller);
+        }
+    }
+
+    /// The join finds the key behind an older one. After that the older one is gone.
     private static final class FailingKeys extends KVGrpc.KVImplBase {
         final List<TxnRequest> deletions = new CopyOnWriteArrayList<>();
         final AtomicInteger steps = new AtomicInteger();
         volatile int failingStep;
-
-        @Override
-        public void range(RangeRequest request, StreamObserver<RangeResponse> caller) {
-            answer(RangeResponse.getDefaultInstance(), caller);
-        }
+        volatile boolean hasOwn = true;
+        volatile boolean isFirst;
+        volatile Runnable onStep = () -> {};
 
         @Override
         public void txn(TxnRequest request, StreamObserver<TxnResponse> caller) {
             if (request.getSuccess(0).hasRequestDeleteRange()) {
                 deletions.add(request);
             }
-            answer(
+            onStep.run();
+            var response =
                     TxnResponse.newBuilder()
-                            .setSucceeded(request.getFailureCount() == 0)
-                            .addResponses(keyCreatedAt(CREATED))
-                            .addResponses(keyCreatedAt(CREATED - 1))
-                            .build(),
-                    caller);
+                            .setHeader(ResponseHeader.newBuilder().setRevision(WRITTEN));
+            if (request.getFailureCount() > 0) {
+                response.setSucceeded(isFirst)
+                        .addResponses(keyCreatedAt(CREATED))
+                        .addResponses(keyCreatedAt(isFirst ? WRITTEN : CREATED - 1));
+            } else {
+                response.setSucceeded(hasOwn)
+                        .addResponses(ResponseOp.getDefaultInstance())
+                        .addResponses(keyCreatedAt(CREATED));
+            }
+            answer(response.build(), caller);
         }
 
         private <T> void answer(T response, StreamObserver<T> caller) {

@@ -37,7 +37,6 @@ class ServicesTest extends BesideEtcd {
     void locksAreHeldByTheOldestKey() {
         grant(100);
         lock("l", 100);
-        lock("l", 100);
         lock("", 100);
         lock("l", 404);
         all("l");
@@ -52,7 +51,6 @@ class ServicesTest extends BesideEtcd {
         grant(200);
         leader("e");
         campaign("e", 200, "one");
-        campaign("e", 200, "two");
         campaign("e", 404, "three");
         leader("e");
         long created = createRevision("e/c8");

@@ -1,0 +1,80 @@
+package io.leme.launcher.keys;
+
+import com.google.protobuf.Empty;
+import io.grpc.CallOptions;
+import io.grpc.ClientInterceptors;
+import io.grpc.HandlerRegistry;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.ServerCalls;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import org.jspecify.annotations.Nullable;
+
+/// Passes the calls of a gateway on to its store, except those of one method.
+final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
+    /// Keeps all fields of any message, as unknown ones.
+    private static final MethodDescriptor.Marshaller<Empty> ANY =
+            ProtoUtils.marshaller(Empty.getDefaultInstance());
+
+    private final String refused;
+    private final ManagedChannel store;
+    private final Server server;
+
+    RefusingProxy(String endpoint, String refused) throws IOException {
+        this.refused = refused;
+        this.store =
+                NettyChannelBuilder.forAddress("127.0.0.1", URI.create(endpoint).getPort())
+                        .usePlaintext()
+                        .build();
+        this.server =
+                NettyServerBuilder.forAddress(
+                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
+                        .fallbackHandlerRegistry(this)
+                        .build()
+                        .start();
+    }
+
+    int port() {
+        return server.getPort();
+    }
+
+    @Override
+    public @Nullable ServerMethodDefinition<?, ?> lookupMethod(
+            String name, @Nullable String authority) {
+        if (name.endsWith(refused)) {
+            return null;
+        }
+        var method =
+                MethodDescriptor.newBuilder(ANY, ANY)
+                        .setFullMethodName(name)
+                        .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
+                        .build();
+        return ServerMethodDefinition.create(
+                method,
+                (call, headers) -> {
+                    var channel =
+                            ClientInterceptors.intercept(
+                                    store, MetadataUtils.newAttachHeadersInterceptor(headers));
+                    return ServerCalls.<Empty, Empty>asyncBidiStreamingCall(caller ->
+                                    ClientCalls.asyncBidiStreamingCall(
+                                            channel.newCall(method, CallOptions.DEFAULT), caller))
+                            .startCall(call, headers);
+                });
+    }
+
+    @Override
+    public void close() {
+        server.shutdownNow();
+        store.shutdownNow();
+    }
+}
