@@ -43,6 +43,7 @@ import io.leme.wire.space.SpaceUsage;
 import io.leme.wire.space.SpacesGrpc;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -221,6 +222,32 @@ class SpacesPortTest {
                                                 .build())
                                 .getDeleted())
                 .isOne();
+    }
+
+    @Test
+    void spacesThatRewriteLargeValuesLeaveRoomForObjectsAndForSmallWrites() throws Exception {
+        start("--quota-backend-bytes=" + (32 << 20));
+        var random = new Random(1);
+        byte[] value = new byte[400_000];
+        for (int team = 0; team < 8; team++) {
+            Channel space = inSpace(plain, team + "/", 1, 0);
+            var put = PutRequest.newBuilder().setKey(text(team + "/k/a"));
+            assertThatThrownBy(
+                            () -> {
+                                for (int i = 0; i < 100; i++) {
+                                    random.nextBytes(value);
+                                    var _ =
+                                            KVGrpc.newBlockingStub(space)
+                                                    .put(
+                                                            put.setValue(ByteString.copyFrom(value))
+                                                                    .build());
+                                }
+                            })
+                    .hasMessageContaining("too many bytes written");
+        }
+
+        put(plain, "object", "x".repeat(100_000));
+        put(inSpace(plain, "a/", 1, 0), "a/k/small", "x");
     }
 
     @Test

@@ -28,6 +28,12 @@ public final class RewriteLimit {
     /// A space with a lower limit may put as much as one with this.
     private static final long LEAST_LIMIT_BYTES = 256L << 20;
 
+    /// The size of the state grows in steps of two blocks of the engine's memtables.
+    private static final long STEP_BYTES = 8 << 20;
+
+    /// A small value is in its key's row, in its event, and at last among the replaced versions.
+    private static final int COPIES = 3;
+
     private final long quotaBytes;
     private final LongSupplier usedBytes;
     private final Ticker ticker;
@@ -37,6 +43,9 @@ public final class RewriteLimit {
 
     private long measuredNanos;
     private long freeBytes;
+
+    /// Taken since the last measurement.
+    private long unmeasuredBytes;
 
     private static final class Bucket {
         double capacityBytes;
@@ -62,6 +71,7 @@ public final class RewriteLimit {
             double periods = (double) (ticker.nanos() - measuredNanos) / PERIOD_NANOS;
             measuredNanos = ticker.nanos();
             freeBytes = quotaBytes / 8 * 7 - used;
+            unmeasuredBytes = 0;
             buckets.values().forEach(bucket -> bucket.bytes -= bucket.capacityBytes * periods);
             buckets.values().removeIf(bucket -> bucket.bytes <= 0);
         }
@@ -81,16 +91,20 @@ public final class RewriteLimit {
         }
         // Each space gets half of what is left, so all together can't fill the store. Those that
         // write much stop earlier, because the size of the state is only an estimate.
-        double kept = bucket.bytes + bytes > quotaBytes / 1024.0 ? quotaBytes / 16.0 : 0;
-        if (bucket.bytes + bytes > (freeBytes - kept) / 2) {
+        double kept =
+                bucket.bytes + bytes > quotaBytes / 1024.0
+                        ? Math.max(quotaBytes / 16, STEP_BYTES)
+                        : 0;
+        if (bucket.bytes + bytes > (freeBytes - COPIES * unmeasuredBytes - kept) / 2) {
             throw new StoreErrorException(StoreError.NO_ROOM_FOR_SPACES);
         }
         bucket.bytes += bytes;
-        freeBytes -= bytes;
+        unmeasuredBytes += bytes;
     }
 
     /// For a write that has put nothing.
     synchronized void giveBack(LimitedSpace space, long bytes) {
+        unmeasuredBytes = Math.max(0, unmeasuredBytes - bytes);
         Bucket bucket = buckets.get(space.prefix());
         if (bucket != null) {
             bucket.bytes = Math.max(0, bucket.bytes - bytes);

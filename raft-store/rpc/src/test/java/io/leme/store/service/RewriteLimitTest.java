@@ -42,9 +42,10 @@ class RewriteLimitTest {
         usedBytes = 550 * MIB;
         limit.measure();
         limit.take(space("a", 1), 50 * MIB);
+        limit.giveBack(space("a", 1), 30 * MIB);
         assertRefused(limit, space("a", 1), 1, StoreError.NO_ROOM_FOR_SPACES);
-        assertRefused(limit, space("b", 1), 26 * MIB, StoreError.NO_ROOM_FOR_SPACES);
-        limit.take(space("b", 1), 25 * MIB);
+        assertRefused(limit, space("b", 1), 21 * MIB, StoreError.NO_ROOM_FOR_SPACES);
+        limit.take(space("b", 1), 20 * MIB);
 
         usedBytes = 690 * MIB;
         limit.measure();
