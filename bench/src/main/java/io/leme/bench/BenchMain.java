@@ -6,6 +6,7 @@ import io.leme.bench.compare.CompareCommand;
 import io.leme.bench.cost.CostCommand;
 import io.leme.bench.gateway.GatewayCommand;
 import io.leme.bench.history.HistoryRun;
+import io.leme.bench.keys.KeyOperationsRun;
 import io.leme.bench.overload.OverloadRun;
 import io.leme.bench.overload.SoakRun;
 import io.leme.bench.rig.RigCommands;
@@ -52,6 +53,7 @@ public final class BenchMain {
             case "bench watch" -> new LoadCommands(line).watch();
             case "bench train" -> new StoreTraining(new LoadCommands(line)).run();
             case "bench compare" -> new CompareCommand(line).run();
+            case "bench keys" -> new KeyOperationsRun(line).run();
             case "bench cost" -> new CostCommand(line).run();
             case "bench manual" -> new ManualCommand(line).run();
             case "bench growth" -> new GrowthCommand(line).run();

@@ -29,10 +29,16 @@ record ManualCommand(CommandLine line) implements BenchCommand {
                 BESIDE_ETCD
                         + "--warm-up 40 --warm-up-of etcd=5 --scenarios "
                         + "put:3:256,watch:3:8:1000,watch-in-turn:3:8:1000"),
+        /// Also the plot and the figures of the README.
         KEYS(
                 COMPARE
+                        + "--contenders gateway,etcd --warm-up 180 --warm-up-of etcd=10 "
+                        + "--scenarios open:2:100:3000,open:2:1000:3000,open:10:500:3000,"
+                        + "open:40:500:3000,open:2:200:30000,read:2:2000,closed:2:6:1000,"
+                        + "closed:0:256:256",
+                COMPARE
                         + "--contenders gateway,etcd --warm-up 60 --warm-up-of etcd=5 "
-                        + "--scenarios put:3:256,rest-put:3:256,watch:3:8:1000"),
+                        + "--scenarios rest-put:3:256,watch:3:8:1000"),
         FAILOVER(
                 "verify matrix --faults kill --victims leader",
                 "verify matrix --faults kill --victims leader --etcd ETCD"),

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /// @param runs the number of loads that have run
 public record ClusterUnderTest(
         ServerProgram program,
-        LocalCluster cluster,
+        ServerGroup servers,
         Connections connections,
         AtomicLong runs,
         Closer closer)
@@ -44,11 +44,23 @@ public record ClusterUnderTest(
             throws IOException, InterruptedException {
         return Startup.run(closer -> {
             Path data = closer.add(DataDirectory.create(parent)).path();
-            var cluster = closer.add(LocalCluster.start(program, members, data, network));
+            ServerGroup servers =
+                    program.kind() == ServerProgram.Kind.GATEWAY
+                            ? closer.add(
+                                    UpCluster.start(
+                                            program, members, data, network == Network.PROXIED))
+                            : new ServerGroup.OfMembers(
+                                    closer.add(
+                                            LocalCluster.start(program, members, data, network)));
             int count = Math.ceilDiv(MIN_CONNECTIONS, members) * members;
-            var connections = closer.add(Connections.open(cluster.target(), count));
-            return new ClusterUnderTest(program, cluster, connections, new AtomicLong(), closer);
+            var connections = closer.add(Connections.open(servers.target(), count));
+            return new ClusterUnderTest(program, servers, connections, new AtomicLong(), closer);
         });
+    }
+
+    /// The members of a bare store.
+    public LocalCluster cluster() {
+        return ((ServerGroup.OfMembers) servers).cluster();
     }
 
     /// Each load begins far after the requests of the previous one, so that it does not repeat
@@ -59,9 +71,9 @@ public record ClusterUnderTest(
 
     /// Waits until clusters without load have finished the compactions and flushes that earlier
     /// load has caused.
-    static void awaitIdle(List<LocalCluster> clusters, Duration timeout)
+    static void awaitIdle(List<ServerGroup> clusters, Duration timeout)
             throws InterruptedException {
-        int members = clusters.stream().mapToInt(LocalCluster::size).sum();
+        int members = clusters.stream().mapToInt(ServerGroup::size).sum();
         ProcessGroup all =
                 () -> clusters.stream().flatMap(each -> each.processIds().stream()).toList();
         for (long ms = 0; members > 0 && ms < timeout.toMillis(); ms += IDLE_CHECK_MILLIS) {

@@ -9,6 +9,7 @@ import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.TextTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -28,8 +29,13 @@ public record CompareCommand(CommandLine line) implements BenchCommand {
                         line.isGiven("--scenarios") ? line.list("--scenarios") : Scenario.COMMON);
         var collector = new ResultCollector(System.err::println);
         String machine = machine() + "; " + conditions(programs);
+        Map<String, String> legend = new HashMap<>();
+        programs.forEach(each ->
+                legend.put(
+                        each.name(),
+                        each.kind() == ServerProgram.Kind.GATEWAY ? "Leme" : each.title()));
         new Comparison(line, programs, collector)
-                .run(scenarios, () -> save(collector.results(machine)));
+                .run(scenarios, () -> save(collector.results(machine), legend));
         Results results = collector.results(machine);
         System.out.print(text(results));
         System.out.println("Plots: " + outputDirectory().resolve(PAGE).toAbsolutePath());
@@ -46,7 +52,9 @@ public record CompareCommand(CommandLine line) implements BenchCommand {
                 seconds("--warm-up"),
                 String.join(", ", line.list("--warm-up-of")),
                 seconds("--ramp"),
-                line.isOn("--tls") ? "; stores with TLS" : "");
+                line.isOn("--tls") || line.list("--contenders").contains("gateway")
+                        ? "; stores with TLS"
+                        : "");
     }
 
     private List<ServerProgram> contenders() {
@@ -89,10 +97,11 @@ public record CompareCommand(CommandLine line) implements BenchCommand {
     }
 
     /// Runs after each scenario, so that an interrupted run does not lose hours of measurements.
-    private void save(Results results) {
+    private void save(Results results, Map<String, String> legend) {
         write("results.txt", text(results));
         write("results.jsonl", results.jsonLines());
         write(PAGE, HtmlPage.of(results));
+        new LatencyPlot(results).svg(legend).ifPresent(svg -> write("latency.svg", svg));
     }
 
     private static String text(Results results) {

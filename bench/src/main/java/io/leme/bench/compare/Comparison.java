@@ -63,7 +63,9 @@ record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollecto
         for (List<Scenario> group : groups(scenarios)) {
             Scenario first = group.getFirst();
             var supported =
-                    programs.stream().filter(each -> first.kind().runsOn(each.kind())).toList();
+                    programs.stream()
+                            .filter(each -> group.stream().anyMatch(one -> one.runsOn(each.kind())))
+                            .toList();
             if (first.kind().clusterLifetime == ScenarioKind.ClusterLifetime.ONE_ROUND) {
                 runOneByOne(first, supported);
                 afterEach.run();
@@ -79,7 +81,11 @@ record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollecto
                             () -> running.add(start(program, first, closer)));
                 }
                 for (Scenario scenario : group) {
-                    runTogether(scenario, running);
+                    runTogether(
+                            scenario,
+                            running.stream()
+                                    .filter(each -> scenario.runsOn(each.program().kind()))
+                                    .toList());
                     afterEach.run();
                 }
             }
@@ -103,12 +109,14 @@ record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollecto
     private ClusterUnderTest start(ServerProgram program, Scenario scenario, Closer closer)
             throws IOException, InterruptedException {
         ScenarioKind kind = scenario.kind();
-        // The ceiling has no TLS.
-        boolean tls =
-                kind == ScenarioKind.REST_PUT
-                        || (line.isOn("--tls") && program.kind() != Kind.CEILING);
+        // A gateway always has TLS, and the ceiling never.
+        boolean secure =
+                line.isOn("--tls")
+                        || programs.stream().anyMatch(each -> each.kind() == Kind.GATEWAY);
+        boolean tls = kind == ScenarioKind.REST_PUT || (secure && program.kind() != Kind.CEILING);
         Network network = kind.isProduction() ? Network.PROXIED : tls ? Network.TLS : Network.PLAIN;
-        boolean large = kind == ScenarioKind.LARGE || kind.isProduction();
+        boolean large =
+                kind == ScenarioKind.LARGE || kind.isProduction() || program.kind() == Kind.GATEWAY;
         ServerProgram started = large ? program.with(ClusterUnderTest.LARGE_QUOTA) : program;
         return Startup.run(untilWarm -> {
             var tested =
@@ -224,8 +232,8 @@ record Comparison(CommandLine line, List<ServerProgram> programs, ResultCollecto
         for (int round = 1; round <= line.number("--rounds"); round++) {
             for (Prepared each : all) {
                 var others =
-                        new ArrayList<>(all.stream().map(one -> one.tested.cluster()).toList());
-                others.remove(each.tested.cluster());
+                        new ArrayList<>(all.stream().map(one -> one.tested.servers()).toList());
+                others.remove(each.tested.servers());
                 ClusterUnderTest.awaitIdle(others, IDLE_TIMEOUT);
                 Round run =
                         () ->

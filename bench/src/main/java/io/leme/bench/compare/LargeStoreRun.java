@@ -46,7 +46,7 @@ record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) 
     }
 
     void run() throws IOException, InterruptedException {
-        LocalCluster cluster = trial.cluster;
+        LocalCluster cluster = trial.cluster();
         long needed = (long) FREE_SPACE_FACTOR * cluster.size() * keys.count() * VALUE_BYTES;
         if (cluster.freeBytes() < needed) {
             throw new IOException(
@@ -109,7 +109,7 @@ record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) 
     private void settle() throws InterruptedException {
         recordUsage("settling");
         var _ = compact(trial.connections).join();
-        ClusterUnderTest.awaitIdle(List.of(trial.cluster), SETTLE_TIMEOUT);
+        ClusterUnderTest.awaitIdle(List.of(trial.servers), SETTLE_TIMEOUT);
         recordUsage("settled");
     }
 
@@ -135,8 +135,8 @@ record LargeStoreRun(Trial trial, KeyGenerator keys, Consumer<String> progress) 
     }
 
     private void recordUsage(String what) {
-        double resident = trial.cluster.largestResidentBytes() / (double) (1 << 20);
-        double disk = trial.cluster.diskBytes() / (double) (1 << 20);
+        double resident = trial.cluster().largestResidentBytes() / (double) (1 << 20);
+        double disk = trial.cluster().diskBytes() / (double) (1 << 20);
         trial.raise(Figure.MEMORY, resident);
         trial.raise(Figure.DISK, disk);
         progress.accept(

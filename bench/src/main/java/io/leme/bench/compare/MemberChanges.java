@@ -40,7 +40,7 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
         try (var load = startAfterWarmUp()) {
             Thread.sleep(trial.phases.measure());
             for (int kill = 0; kill < kills; kill++) {
-                LocalMember leader = trial.cluster.awaitLeader();
+                LocalMember leader = trial.cluster().awaitLeader();
                 long before = System.nanoTime();
                 leader.kill();
                 progress.accept("  killed leader %d of %d".formatted(kill + 1, kills));
@@ -64,7 +64,7 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
     /// is each of the other members in turn. The latencies are those of all calls, including failed
     /// ones.
     void moveLeader(int moves) throws InterruptedException {
-        List<LocalMember> members = trial.cluster.members();
+        List<LocalMember> members = trial.cluster().members();
         try (var load = startAfterWarmUp()) {
             Thread.sleep(trial.phases.measure());
             var calls = new MeasurementWindow();
@@ -73,7 +73,7 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
             for (int i = 0;
                     i < moves && System.nanoTime() - start < MAX_TRANSFER_TIME.toNanos();
                     i++) {
-                LocalMember leader = trial.cluster.awaitLeader();
+                LocalMember leader = trial.cluster().awaitLeader();
                 int next = members.indexOf(leader) + 1 + i % (members.size() - 1);
                 long called = System.nanoTime();
                 if (leader.moveLeaderTo(members.get(next % members.size()))
@@ -104,9 +104,9 @@ record MemberChanges(Trial trial, Load writes, SuccessTimes times, Consumer<Stri
             Thread.sleep(trial.phases.warmUp());
             trial.meter.start();
             long start = System.nanoTime();
-            for (LocalMember member : trial.cluster.members()) {
+            for (LocalMember member : trial.cluster().members()) {
                 member.process().close();
-                progress.accept("  stopped %s of %d".formatted(member, trial.cluster.size()));
+                progress.accept("  stopped %s of %d".formatted(member, trial.cluster().size()));
                 restart(member);
             }
             trial.put(Figure.LONGEST_GAP, times.longestGapMillis(start, System.nanoTime()));

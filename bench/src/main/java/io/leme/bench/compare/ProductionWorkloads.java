@@ -64,17 +64,22 @@ final class ProductionWorkloads {
                         prefix, Math.min(most, factor * scenario.load()), scenario.size());
         Load updates = Loads.updates(tested.connections(), keys, true);
         Load gets = Loads.get(tested.connections(), keys);
-        tested.cluster().setRoundTrip(Duration.ZERO);
+        tested.servers().setRoundTrip(Duration.ZERO);
         FixedCountRun.of(updates, keys.count(), FILLING_IN_FLIGHT).require("creating the keys");
-        tested.cluster().setRoundTrip(Duration.ofMillis(scenario.roundTripMillis()));
+        tested.servers().setRoundTrip(Duration.ofMillis(scenario.roundTripMillis()));
         return switch (scenario.kind()) {
             case ROLLING_RESTART ->
                     trial -> new MemberChanges(trial, updates, progress).restartInTurn();
             case READ -> watched(keys, Workloads.of(gets), false);
             case BESIDE -> {
                 Neighbour neighbour = scenario.neighbour();
-                GrpcLoad.Caller job = neighbour.prepare(tested.connections(), closer);
-                ClusterUnderTest.awaitIdle(List.of(tested.cluster()), IDLE_TIMEOUT);
+                var own =
+                        closer.add(
+                                Connections.open(
+                                        tested.servers().neighbourTarget(),
+                                        tested.connections().size()));
+                GrpcLoad.Caller job = neighbour.prepare(own, closer);
+                ClusterUnderTest.awaitIdle(List.of(tested.servers()), IDLE_TIMEOUT);
                 yield watched(
                         keys, beside(neighbour, job, trial -> quiet(trial, updates, gets)), true);
             }
@@ -89,7 +94,7 @@ final class ProductionWorkloads {
         return trial -> {
             try (var watchers =
                     WatchStreams.withPreviousValues(
-                            trial.connections, keys, trial.cluster.size())) {
+                            trial.connections, keys, trial.servers.size())) {
                 watchers.measure(lateEvents ? Phases.ENDLESS : trial.phases);
                 requests.run(trial);
                 Measurement events = watchers.measurement();
@@ -109,7 +114,7 @@ final class ProductionWorkloads {
         }
         var callers = new Pace.ClosedLoop(neighbour.callers, true);
         return trial -> {
-            try (var own = Connections.open(trial.cluster.target(), trial.cluster.size());
+            try (var own = Connections.open(trial.servers.neighbourTarget(), trial.servers.size());
                     var jobs = new LoadDriver(GrpcLoad.of(own, job), callers, trial.phases)) {
                 jobs.start();
                 quiet.run(trial);

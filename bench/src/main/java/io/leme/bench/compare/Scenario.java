@@ -1,5 +1,6 @@
 package io.leme.bench.compare;
 
+import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.report.Sample;
 import java.util.ArrayList;
@@ -69,6 +70,12 @@ public record Scenario(
             keep-alive:3:256 large:1:256:20000000 failover:3:5000:5 move-leader:3:5000:100
             start:1:1 start:3:1 cold:3:256 cold:1:256
             """;
+
+    /// A gateway lets nobody compact or download a snapshot.
+    boolean runsOn(ServerProgram.Kind server) {
+        boolean administers = neighbour == Neighbour.QUEUE || neighbour == Neighbour.SNAPSHOTS;
+        return kind.runsOn(server) && !(administers && server == ServerProgram.Kind.GATEWAY);
+    }
 
     /// The pace, for the kinds whose pace does not depend on the plan.
     Pace pace() {

@@ -136,11 +136,22 @@ public enum ScenarioKind {
         return this == FAILOVER || this == MOVE_LEADER;
     }
 
-    /// A gateway runs the kinds that neither disturb members, compact, nor fill the store.
+    /// Machines of `leme up` run the kinds that neither disturb members, fill the store, nor expect
+    /// to make all revisions.
     boolean runsOn(ServerProgram.Kind server) {
         return switch (this) {
             case PUT, PUT_OPEN, TXN, GET, START, COLD -> true;
-            case REST_PUT, RANGE, WATCH, WATCHERS, STALLED_WATCH, KEEP_ALIVE ->
+            case OPEN,
+                    CLOSED,
+                    READ,
+                    BESIDE,
+                    REST_PUT,
+                    RANGE,
+                    COUNT,
+                    WATCH,
+                    WATCH_IN_TURN,
+                    WATCHERS,
+                    KEEP_ALIVE ->
                     server != ServerProgram.Kind.CEILING;
             default -> server == ServerProgram.Kind.LEME || server == ServerProgram.Kind.ETCD;
         };

@@ -18,7 +18,7 @@ import java.util.Optional;
 /// One measurement on a running cluster: its conditions, and the figures that a workload reports.
 public final class Trial {
     final ResourceMeter meter;
-    final LocalCluster cluster;
+    final ServerGroup servers;
     final Connections connections;
     final Pace pace;
     final Phases phases;
@@ -30,13 +30,18 @@ public final class Trial {
     private long operations;
 
     /// @param others idle clusters, whose CPU time is measured too
-    public Trial(ClusterUnderTest tested, Pace pace, Phases phases, List<LocalCluster> others) {
+    public Trial(ClusterUnderTest tested, Pace pace, Phases phases, List<ServerGroup> others) {
         this.tested = tested;
-        this.cluster = tested.cluster();
+        this.servers = tested.servers();
         this.connections = tested.connections();
         this.pace = pace;
         this.phases = phases;
-        this.meter = new ResourceMeter(cluster, others);
+        this.meter = new ResourceMeter(servers, others);
+    }
+
+    /// The members of a bare store.
+    LocalCluster cluster() {
+        return tested.cluster();
     }
 
     /// Runs the load of this trial with its meter, and reports its rate and latencies.

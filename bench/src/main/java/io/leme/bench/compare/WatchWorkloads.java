@@ -48,7 +48,7 @@ final class WatchWorkloads {
         Load puts = Loads.put(trial.connections, few);
         IntFunction<WatchCreateRequest> ofKey =
                 i -> WatchCreateRequest.newBuilder().setKey(few.at(i)).build();
-        var creation = new ResourceMeter(trial.cluster);
+        var creation = new ResourceMeter(trial.servers);
         creation.start();
         try (var all = WatchStreams.watch(trial.connections, watchers, ofKey)) {
             creation.stop();
@@ -106,7 +106,7 @@ final class WatchWorkloads {
         Load puts = Loads.put(tested.connections(), keys);
         FixedCountRun.of(puts, back, FILL_IN_FLIGHT).require("writing the history");
         // With an event loop of its own, which the events don't take from the puts.
-        var watching = closer.add(Connections.open(tested.cluster().target(), 1));
+        var watching = closer.add(Connections.open(tested.servers().target(), 1));
         return trial -> {
             Measurement alone = trial.drive(puts, trial.phases, Meter.NONE);
             var events = new LongAdder();

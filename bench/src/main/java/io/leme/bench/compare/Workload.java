@@ -1,6 +1,5 @@
 package io.leme.bench.compare;
 
-import io.leme.testbed.cluster.LocalCluster;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import java.io.IOException;
@@ -12,7 +11,7 @@ interface Workload {
     /// Runs the warm-up and the measurement of a trial, with its meter, and reports the figures.
     void run(Trial trial) throws IOException, InterruptedException;
 
-    default Trial on(ClusterUnderTest tested, Pace pace, Phases phases, List<LocalCluster> others)
+    default Trial on(ClusterUnderTest tested, Pace pace, Phases phases, List<ServerGroup> others)
             throws IOException, InterruptedException {
         var trial = new Trial(tested, pace, phases, others);
         run(trial);

@@ -129,21 +129,30 @@ final class Workloads {
     /// Puts over HTTP/2: through the REST API of a gateway, or else through etcd's JSON gateway. It
     /// connects for each run, because a server may close connections while others take their turns.
     private static void restPuts(Trial trial) throws IOException, InterruptedException {
-        Target target = trial.cluster.target();
+        Target target = trial.servers.target();
+        Optional<UpCluster.Application> application =
+                trial.servers instanceof UpCluster machines
+                        ? Optional.of(machines.application())
+                        : Optional.empty();
         List<ApiEndpoint> servers = new ArrayList<>();
         for (URI url : target.endpoints()) {
-            servers.add(ApiEndpoint.of(url, target.tls().orElseThrow()));
+            ApiEndpoint server = ApiEndpoint.of(url, target.tls().orElseThrow());
+            servers.add(application.map(its -> server.withToken(its.token())).orElse(server));
         }
         byte[] value = KEYS.value(0).toByteArray();
         Base64.Encoder base64 = Base64.getEncoder();
         String start = "{\"value\":\"" + base64.encodeToString(value) + "\",\"key\":\"";
-        boolean raw = trial.cluster.hasGateway();
+
         try (var http = ApiCaller.open(servers, HttpProtocol.HTTP_2, trial.connections.size(), 1)) {
             trial.measure(
                     http.load(i -> {
                         ByteString key = KEYS.key(i);
-                        if (raw) {
-                            String path = "/kv/default/" + key.toStringUtf8();
+                        if (application.isPresent()) {
+                            String path =
+                                    "/kv/"
+                                            + application.get().namespace()
+                                            + "/"
+                                            + key.toStringUtf8();
                             return new OutgoingRequest(
                                     HttpMethod.PUT,
                                     path,
@@ -164,7 +173,7 @@ final class Workloads {
         trial.meter.start();
         Thread.sleep(trial.phases.measure());
         trial.meter.stop();
-        double millis = trial.cluster.startFigures().getOrDefault(Figure.READY, 0.0);
+        double millis = trial.servers.startFigures().getOrDefault(Figure.READY, 0.0);
         Histogram once = new Histogram(3);
         once.recordValue((long) (millis * 1e6));
         trial.reportOnly(new Measurement(1, millis / 1e3, once, 0, Optional.empty()))
@@ -183,6 +192,6 @@ final class Workloads {
                 .put(Figure.THIRD_RATE, times.perSecond(start + 2 * sixth, start + 3 * sixth))
                 .put(Figure.LAST_RATE, times.perSecond(start + 5 * sixth, start + 6 * sixth))
                 .put(Figure.LOAD_CPU, trial.meter.cpuSeconds());
-        trial.cluster.startFigures().forEach(trial::put);
+        trial.servers.startFigures().forEach(trial::put);
     }
 }

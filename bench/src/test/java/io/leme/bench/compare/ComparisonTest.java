@@ -16,10 +16,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -67,16 +70,33 @@ class ComparisonTest {
     }
 
     @Test
-    void aGatewayServesItsEditorAndIsLeftOutWhereMembersAreDisturbed()
+    void aGatewayServesItsApplicationAndIsLeftOutWhereMembersAreDisturbed()
             throws IOException, InterruptedException {
         var gateway = ServerProgram.gateway(ShortLivedJvm.options());
-
         Results results = compare(List.of(gateway), "rest-put:1:8", "failover:3:8", "watch:1:2:3");
 
         assertThat(results.problems()).isEmpty();
         assertThat(results.scenarios()).hasSize(2).noneMatch(title -> title.contains("failover"));
         assertThat(results.samples()).hasSize(4).allMatch(s -> s.measurement().failures() == 0);
         assertThat(directory).as("data of ended servers").isEmptyDirectory();
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "listens on 127.0.0.2")
+    void threeMachinesHaveARoundTripBetweenThem() throws IOException, InterruptedException {
+        var gateway = ServerProgram.gateway(ShortLivedJvm.options());
+        Results results = compare(List.of(gateway), "open:200:20:3000", "beside:snapshots");
+
+        assertThat(results.problems()).isEmpty();
+        assertThat(results.samples())
+                .hasSize(2)
+                .allMatch(s -> s.measurement().failures() == 0)
+                // A lower bound, which no slow machine can break.
+                .allMatch(s ->
+                        s.measurement().operations() == 0
+                                || s.measurement().latencyMillis(0) >= 190);
+        assertThat(new LatencyPlot(results).svg(Map.of("gateway", "Leme")).orElseThrow())
+                .contains(">Leme<", ">20 a second, 3 KB<", ">round trip of 200 ms<");
     }
 
     private void assertMeasuredInTurn(List<ServerProgram> programs)

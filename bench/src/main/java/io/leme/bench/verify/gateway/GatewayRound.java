@@ -3,8 +3,6 @@ package io.leme.bench.verify.gateway;
 import static io.leme.bench.verify.gateway.GatewayCaller.ADMINISTRATOR;
 import static io.leme.bench.verify.gateway.GatewayCaller.TENANT;
 
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
 import io.leme.bench.verify.FaultCampaign;
 import io.leme.bench.verify.FaultSchedule;
 import io.leme.bench.verify.RoundContext;
@@ -46,6 +44,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.StringJoiner;
@@ -224,13 +223,10 @@ public record GatewayRound(
     private static GrpcEndpoint connect(FaultyGateway gateway, String namespace, Closer closer) {
         Path authority = gateway.server().file("pki/ca.crt");
         var tls = new Target.Tls(authority, Optional.empty(), Optional.empty());
-        var connection = Connections.open(new Target(List.of(gateway.url()), Optional.of(tls)), 1);
-        var headers = new Metadata();
-        var text = Metadata.ASCII_STRING_MARSHALLER;
-        String token = GatewayCaller.tokenOf(TENANT);
-        headers.put(Metadata.Key.of("authorization", text), "Bearer " + token);
-        headers.put(Metadata.Key.of("leme-namespace", text), namespace);
-        var credentials = MetadataUtils.newAttachHeadersInterceptor(headers);
-        return new GrpcEndpoint(namespace + " of " + gateway, closer.add(connection), credentials);
+        String token = "Bearer " + GatewayCaller.tokenOf(TENANT);
+        var headers = Map.of("authorization", token, "leme-namespace", namespace);
+        var connection =
+                Connections.open(new Target(List.of(gateway.url()), Optional.of(tls), headers), 1);
+        return new GrpcEndpoint(namespace + " of " + gateway, closer.add(connection));
     }
 }

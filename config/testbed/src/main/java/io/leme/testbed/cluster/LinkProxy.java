@@ -41,7 +41,11 @@ public final class LinkProxy implements AutoCloseable {
 
     /// Binds a free port.
     public LinkProxy() throws IOException {
-        listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        this(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    }
+
+    public LinkProxy(InetSocketAddress address) throws IOException {
+        listener = new ServerSocket(address.getPort(), 0, address.getAddress());
     }
 
     public int port() {

@@ -25,7 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /// The members of one server program on loopback, and the links between them, with all data below
-/// one directory. If the program has a gateway, that is one more process, and the [#target].
+/// one directory.
 ///
 /// Thread-safe, if only one thread at a time starts and stops a member.
 public final class LocalCluster implements ProcessGroup, AutoCloseable {
@@ -40,7 +40,7 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
     private final Link sharedLink = new Link();
     private final Map<List<LocalMember>, Link> links = new ConcurrentHashMap<>();
     private final Map<List<LocalMember>, Link> firewalls = new ConcurrentHashMap<>();
-    private volatile Optional<KeysGateway> gateway = Optional.empty();
+
     private volatile Map<Figure, Double> startFigures = Map.of();
 
     /// How clients and members are connected.
@@ -192,11 +192,6 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         for (LocalMember member : members) {
             member.awaitReady();
         }
-        if (settings.store().kind() == ServerProgram.Kind.GATEWAY && gateway.isEmpty()) {
-            Path home = directory.resolve("gateway");
-            gateway =
-                    Optional.of(KeysGateway.start(home, target(), settings.store().javaOptions()));
-        }
         startFigures = readySince(start);
     }
 
@@ -346,13 +341,9 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
         return startFigures;
     }
 
-    public boolean hasGateway() {
-        return gateway.isPresent();
-    }
-
     /// Where clients connect.
     public Target target() {
-        return gateway.map(KeysGateway::target).orElseGet(() -> new Target(clientUrls(), tls));
+        return new Target(clientUrls(), tls);
     }
 
     public List<URI> clientUrls() {
@@ -371,15 +362,13 @@ public final class LocalCluster implements ProcessGroup, AutoCloseable {
 
     @Override
     public List<Long> processIds() {
-        return Stream.concat(members.stream(), gateway.map(KeysGateway::server).stream())
-                .map(LocalServer::pid)
-                .toList();
+        return members.stream().map(LocalServer::pid).toList();
     }
 
     /// Kills the members of a faulty cluster, because they may be unable to stop.
     @Override
     public void close() {
-        gateway.ifPresent(each -> each.server().close());
+
         if (settings.network() != Network.FAULTY) {
             var running =
                     members.stream()

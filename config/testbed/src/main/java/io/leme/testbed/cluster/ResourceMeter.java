@@ -14,7 +14,7 @@ public final class ResourceMeter implements Meter {
     private static final double MEBIBYTE = 1 << 20;
 
     private final ProcessGroup servers;
-    private final List<LocalCluster> others;
+    private final List<? extends ProcessGroup> others;
     private final Map<LongSupplier, Long> growths = new ConcurrentHashMap<>();
     private volatile Reading started = new Reading(0, 0, 0, 0, 0);
     private volatile Reading stopped = started;
@@ -26,7 +26,7 @@ public final class ResourceMeter implements Meter {
         this(servers, List.of());
     }
 
-    public ResourceMeter(ProcessGroup servers, List<LocalCluster> others) {
+    public ResourceMeter(ProcessGroup servers, List<? extends ProcessGroup> others) {
         this.servers = servers;
         this.others = others;
     }
@@ -90,7 +90,7 @@ public final class ResourceMeter implements Meter {
         return new Reading(
                 System.nanoTime(),
                 servers.cpuSeconds(),
-                others.stream().mapToDouble(LocalCluster::cpuSeconds).sum(),
+                others.stream().mapToDouble(ProcessGroup::cpuSeconds).sum(),
                 ProcessGroup.DRIVER.cpuSeconds(),
                 servers.largestResidentBytes());
     }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /// @param command starts the program; the flags of its cluster are appended
 /// @param lastFlags follow those of its cluster, and override them
 /// @param snapshotCommand to which `restore` and its arguments are appended
-/// @param javaOptions those of the gateway, if its kind has one
+/// @param javaOptions those of the terminal commands of `leme up`
 /// @param earlier a release that runs beside this program, and takes turns with it
 public record ServerProgram(
         String name,
@@ -30,7 +30,7 @@ public record ServerProgram(
     public enum Kind {
         LEME,
         ETCD,
-        /// Leme's store, whose clients use the keys of a namespace through one `leme gateway`.
+        /// `leme up`, which takes its own flags, and whose clients call its gateway.
         GATEWAY,
         /// Supports only unary KV calls, which it answers without storing anything.
         CEILING
@@ -71,10 +71,9 @@ public record ServerProgram(
                 List.of());
     }
 
-    /// Leme's store behind its gateway.
     public static ServerProgram gateway(List<String> javaOptions) {
         return new ServerProgram(
-                "gateway", Kind.GATEWAY, leme(javaOptions).command, List.of(), javaOptions);
+                "gateway", Kind.GATEWAY, lemeUpCommand(javaOptions), List.of(), javaOptions);
     }
 
     /// A KV service that does nothing, with the JVM options of the store.

@@ -19,7 +19,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -113,7 +112,7 @@ public final class WatchStreams implements AutoCloseable {
     private static ApiChannel.Route route(Connections connections, int number) {
         URI url = connections.endpoint(number);
         var trust = new ApiEndpoint.ServerTrust(Optional.of(List.of()), "");
-        var server = new ApiEndpoint("store", url, trust, Optional.empty(), Map.of());
+        var server = new ApiEndpoint("store", url, trust, Optional.empty(), connections.headers());
         return new ApiChannel.Route(
                 server, HttpProtocol.HTTP_2, connections.tls(number), WINDOW_BYTES);
     }

@@ -5,8 +5,10 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.grpc.stub.MetadataUtils;
 import io.leme.common.lifecycle.Waiting;
 import io.leme.common.pem.PemFile;
 import io.leme.common.tls.Identity;
@@ -29,6 +31,7 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -68,6 +71,11 @@ public final class Connections implements AutoCloseable {
 
     private ManagedChannel channel(int number, ClientInterceptor... interceptors) {
         URI endpoint = endpoint(number);
+        var headers = new Metadata();
+        headers()
+                .forEach((name, value) ->
+                        headers.put(
+                                Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(endpoint.getHost(), endpoint.getPort())
                         .channelType(NioSocketChannel.class)
@@ -75,6 +83,7 @@ public final class Connections implements AutoCloseable {
                         .directExecutor()
                         .disableRetry()
                         .intercept(interceptors)
+                        .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                         .maxInboundMessageSize(MAX_RESPONSE_BYTES);
         return tls(number).map(builder::sslContext).orElseGet(builder::usePlaintext).build();
     }
@@ -108,6 +117,10 @@ public final class Connections implements AutoCloseable {
             }
             tls.keyManager(new IdentityKeyManager(identity));
         }
+    }
+
+    public Map<String, String> headers() {
+        return target.headers();
     }
 
     public EventLoopGroup eventLoops() {

@@ -3,10 +3,17 @@ package io.leme.testbed.load;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// Client URLs of the servers under load and, for `https`, the TLS files.
-public record Target(List<URI> endpoints, Optional<Tls> tls) {
+///
+/// @param headers of each call, such as `authorization`, with names in lower case
+public record Target(List<URI> endpoints, Optional<Tls> tls, Map<String, String> headers) {
+    public Target(List<URI> endpoints, Optional<Tls> tls) {
+        this(endpoints, tls, Map.of());
+    }
+
     public Target {
         endpoints = List.copyOf(endpoints);
         if (endpoints.isEmpty()) {

@@ -1,0 +1,219 @@
+package io.leme.bench.keys;
+
+import io.leme.bench.compare.ClusterUnderTest;
+import io.leme.bench.compare.UpCluster;
+import io.leme.bench.keys.KeyClient.Tenant;
+import io.leme.bench.run.BenchCommand;
+import io.leme.common.cli.CommandLine;
+import io.leme.common.lifecycle.Closer;
+import io.leme.machinery.clock.WaitLimit;
+import io.leme.testbed.cluster.DataDirectory;
+import io.leme.testbed.cluster.LocalCluster;
+import io.leme.testbed.cluster.LocalCluster.Network;
+import io.leme.testbed.cluster.ServerProgram;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Target;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/// Runs `leme bench keys`. Both clusters keep the data of earlier stages, so those with little come
+/// first.
+public record KeyOperationsRun(CommandLine line) implements BenchCommand {
+    private static final int MACHINES = 3;
+    private static final int FEW_KEYS = 10;
+    private static final int KEYS_IN_TRANSACTION = 100;
+    private static final int CALLERS_FOR_EACH_API = 2;
+
+    /// Enough for all callers of a warm-up at once.
+    private static final int THREADS = 16;
+
+    /// Later warm-ups are this much shorter than a measurement, because only the data is new.
+    private static final int WARM_UPS_IN_DURATION = 5;
+
+    /// One API of one cluster.
+    ///
+    /// @param apis the rows that its times belong to
+    private record Series(
+            boolean ofLeme, List<String> apis, KeyClient client, List<Tenant> tenants) {}
+
+    public int run() throws Exception {
+        requirePositive("--duration");
+        requireNotNegative("--warm-up");
+        int keys = requireBetween("--keys", 1, 10_000_000);
+        int namespaces = requireBetween("--namespaces", 1, 100_000);
+        var etcdProgram = ServerProgram.etcd("etcd", line.text("--etcd"));
+        var table = new GapTable();
+        try (var closer = new Closer()) {
+            Path data = closer.add(DataDirectory.create(tempDirectory())).path();
+            var etcd =
+                    closer.add(
+                            LocalCluster.start(
+                                    etcdProgram.with(ClusterUnderTest.LARGE_QUOTA),
+                                    MACHINES,
+                                    Files.createDirectory(data.resolve("etcd")),
+                                    Network.TLS));
+            var leme =
+                    closer.add(
+                            UpCluster.start(
+                                    ServerProgram.gateway(javaOptions())
+                                            .with(ClusterUnderTest.LARGE_QUOTA),
+                                    MACHINES,
+                                    data,
+                                    false));
+            Duration shortWarmUp = line.seconds("--duration").dividedBy(WARM_UPS_IN_DURATION);
+            measure(
+                    leme,
+                    etcd.target(),
+                    new Stage("few", 1, FEW_KEYS, line.seconds("--warm-up")),
+                    table);
+            measure(leme, etcd.target(), new Stage("many", 1, keys, shortWarmUp), table);
+            measure(
+                    leme,
+                    etcd.target(),
+                    new Stage("team", namespaces, FEW_KEYS, shortWarmUp),
+                    table);
+        }
+        String text =
+                "%s; %s; medians of one call at a time%n%s"
+                        .formatted(machine(), etcdProgram.title(), table.text());
+        System.out.print(text);
+        write("keys.txt", text);
+        return 0;
+    }
+
+    /// @param name with which its namespaces begin
+    /// @param keys of each namespace
+    private record Stage(String name, int namespaces, int keys, Duration warmUp) {
+        String title() {
+            return namespaces > 1
+                    ? String.format(Locale.ROOT, "%,d namespaces", namespaces)
+                    : String.format(Locale.ROOT, "%,d keys", keys);
+        }
+    }
+
+    private void measure(UpCluster leme, Target etcd, Stage stage, GapTable table)
+            throws Exception {
+        System.err.println(stage.title() + ": filling and warming up");
+        List<String> names =
+                IntStream.range(0, stage.namespaces).mapToObj(i -> stage.name + "-" + i).toList();
+        List<Tenant> tenants =
+                leme.createApplications(names, stage.keys > FEW_KEYS).stream()
+                        .map(each ->
+                                new Tenant(
+                                        each.namespace(),
+                                        each.token(),
+                                        new KeyGenerator(each.namespace() + "/", stage.keys, 0)))
+                        .toList();
+        List<Tenant> prefixes =
+                tenants.stream().map(each -> new Tenant("", "", each.keys())).toList();
+        try (var closer = new Closer()) {
+            List<Series> ofLeme =
+                    connect(
+                            true,
+                            new Target(leme.target().endpoints(), leme.target().tls()),
+                            tenants,
+                            closer);
+            List<Series> ofEtcd = connect(false, etcd, prefixes, closer);
+            warmUp(ofEtcd, line.seconds("--duration").dividedBy(2 * WARM_UPS_IN_DURATION));
+            warmUp(ofLeme, stage.warmUp);
+            System.err.println(stage.title() + ": measuring");
+            var all = new ArrayList<>(Stream.concat(ofLeme.stream(), ofEtcd.stream()).toList());
+            var limit = new WaitLimit(line.seconds("--duration"));
+            do {
+                // No series always meets what the same other one has left to do.
+                Collections.shuffle(all);
+                for (Series each : all) {
+                    new OperationCycle(
+                                    each.client,
+                                    each.tenants,
+                                    (operation, nanos) ->
+                                            each.apis.forEach(api ->
+                                                    table.add(
+                                                            new GapTable.Row(
+                                                                    operation, api, stage.title()),
+                                                            each.ofLeme,
+                                                            nanos)))
+                            .run();
+                }
+            } while (!limit.isOver());
+        }
+    }
+
+    /// Also writes the keys. The Java client has the credentials of one tenant, so it uses only
+    /// that.
+    private static List<Series> connect(
+            boolean ofLeme, Target target, List<Tenant> tenants, Closer closer)
+            throws IOException, InterruptedException, ExecutionException {
+        var grpc =
+                new GrpcKeyClient(closer.add(Connections.open(target, MACHINES)), new AtomicLong());
+        var fills = new ArrayList<Callable<Object>>();
+        for (Tenant tenant : tenants) {
+            int count = tenant.keys().count();
+            for (int from = 0; from < count; from += KEYS_IN_TRANSACTION) {
+                int first = from;
+                fills.add(
+                        Executors.callable(() ->
+                                grpc.fill(
+                                        tenant,
+                                        first,
+                                        Math.min(count, first + KEYS_IN_TRANSACTION))));
+            }
+        }
+        runAll(fills);
+        var http = closer.add(new HttpServers(target));
+        var series = new ArrayList<Series>();
+        series.add(new Series(ofLeme, List.of("gRPC"), grpc, tenants));
+        series.add(
+                new Series(
+                        ofLeme,
+                        ofLeme ? List.of("/v3") : List.of("/v3", "REST"),
+                        new JsonKeyClient(http),
+                        tenants));
+        if (ofLeme) {
+            series.add(new Series(true, List.of("REST"), new RestKeyClient(http), tenants));
+        }
+        var java = JavaKeyClient.connect(target, tenants.getFirst(), closer);
+        series.add(new Series(ofLeme, List.of("Java"), java, tenants.subList(0, 1)));
+        return series;
+    }
+
+    private static void warmUp(List<Series> all, Duration length)
+            throws InterruptedException, ExecutionException {
+        var limit = new WaitLimit(length);
+        var callers = new ArrayList<Callable<Boolean>>();
+        for (Series each : all) {
+            Callable<Boolean> caller =
+                    () -> {
+                        while (!limit.isOver()) {
+                            new OperationCycle(each.client, each.tenants, (_, _) -> {}).run();
+                        }
+                        return true;
+                    };
+            callers.addAll(Collections.nCopies(CALLERS_FOR_EACH_API, caller));
+        }
+        runAll(callers);
+    }
+
+    private static <T> void runAll(List<Callable<T>> tasks)
+            throws InterruptedException, ExecutionException {
+        try (var threads = Executors.newFixedThreadPool(THREADS)) {
+            for (Future<T> task : threads.invokeAll(tasks)) {
+                var _ = task.get();
+            }
+        }
+    }
+}
