@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# What three-machines.sh and year.sh share. Sourcing this moves the script into namespaces of its own,
+# What the scripts of this folder share. Sourcing this moves the script into namespaces of its own,
 # where all its processes end with it, and into a new folder. Machine N is the network namespace mN on
 # the bridge `hub`, and has the folder mN.
 set -euo pipefail
@@ -68,3 +68,39 @@ cut_power() {
 has_three_voters() { on "$1" status >status.txt && (($(grep -cE '^\S+ +(leader|follower)' status.txt) == 3)); }
 # has_all NAMES FILE: whether the JSON in FILE has each of the names, which are w1, w2 and so on.
 has_all() { [[ -z $(comm -23 <(sort "$1") <(grep -oE '"w[0-9]+"' "$2" | tr -d '"' | sort)) ]]; }
+
+# The machines 1 to 3 at 10.9.0.N, and applications that use their keys
+
+# start_machine MACHINE PROGRAM
+start_machine() {
+  local flags=(--bind-address "10.9.0.$1" --name "m$1")
+  (($1 == 1)) || flags+=(--join https://10.9.0.1:6443 --token-file "$work/m$1/token")
+  start "$1" "$2" up "${flags[@]}"
+}
+restart_machine() {
+  stop "$1"
+  start_machine "$@"
+  await has_three_voters "$1"
+}
+form_cluster() { # PROGRAM
+  local m
+  for m in 1 2 3; do
+    plug_in "$m" "10.9.0.$m/24"
+    ((m == 1)) || inside 1 "$1" member invite --token-file "$work/m$m/token" >/dev/null
+    start_machine "$m" "$1"
+  done
+  await has_three_voters 1
+  cp m1/leme-data/pki/ca.crt .
+}
+administer() { kubectl --kubeconfig m1/leme-data/kubeconfig "$@"; }
+# make_application NAMESPACE: sets `token` to that of a service account that may use its keys.
+make_application() {
+  local m
+  administer create namespace "$1"
+  administer -n "$1" create serviceaccount application
+  administer -n "$1" create rolebinding application --clusterrole leme:keys --serviceaccount "$1:application"
+  token=$(administer -n "$1" create token application --duration 2h)
+  for m in 1 2 3; do
+    await curl -fs -o /dev/null --cacert ca.crt -H "Authorization: Bearer $token" "https://10.9.0.$m:6443/kv/$1/"
+  done
+}
