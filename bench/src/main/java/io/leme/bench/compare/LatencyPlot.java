@@ -72,10 +72,13 @@ record LatencyPlot(Results results) {
         List<String> scenarios = List.copyOf(points.keySet());
         svg.append(panel(Figure.P50, "p50, ms", LABELS, row, scenarios, servers));
         svg.append(panel(Figure.P99, "p99, ms", LABELS + PANEL, row, scenarios, servers));
-        String root =
-                "<svg xmlns='http://www.w3.org/2000/svg' width='%1$d' height='%2$d' viewBox='0 0 %1$d %2$d'"
-                        + " font-family='Helvetica, Arial, sans-serif' font-size='14' fill='#767d86' role='img'>\n";
-        return Optional.of(root.formatted(WIDTH, y + 4) + svg + "</svg>\n");
+        return Optional.of(
+                format(
+                        "<svg xmlns='http://www.w3.org/2000/svg' width='%1$d' height='%2$d'"
+                                + " viewBox='0 0 %1$d %2$d'"
+                                + " font-family='Helvetica, Arial, sans-serif'"
+                                + " font-size='14' fill='#767d86' role='img'>\n%3$s</svg>\n",
+                        WIDTH, y + 4, svg));
     }
 
     private String panel(

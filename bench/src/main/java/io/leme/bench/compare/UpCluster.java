@@ -55,7 +55,7 @@ public final class UpCluster implements ServerGroup, AutoCloseable {
     private static final String BINDING =
             """
             {"metadata":{"name":"keys"},"roleRef":{"kind":"ClusterRole","name":"leme:keys"},
-             "subjects":[{"kind":"ServiceAccount","name":"application","namespace":"%s"}]}
+             "subjects":[{"kind":"ServiceAccount","name":"application","namespace":"$NAMESPACE"}]}
             """;
 
     private final ServerProgram program;
@@ -214,7 +214,7 @@ public final class UpCluster implements ServerGroup, AutoCloseable {
         }
         String bindings =
                 "/apis/rbac.authorization.k8s.io/v1/namespaces/" + namespace + "/rolebindings";
-        requests.add(OutgoingRequest.post(bindings, BINDING.formatted(namespace)));
+        requests.add(OutgoingRequest.post(bindings, BINDING.replace("$NAMESPACE", namespace)));
         for (OutgoingRequest request : requests) {
             administrator.awaitStatus(request, TIMEOUT, 201, 404, 429, 503);
         }

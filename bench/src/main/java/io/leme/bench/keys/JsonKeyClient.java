@@ -13,9 +13,9 @@ record JsonKeyClient(HttpServers servers) implements KeyClient {
     private static final String ENCODED_VALUE = base64(VALUE);
     private static final String TXN =
             """
-            {"compare":[{"key":"%1$s","result":"GREATER","target":"VERSION","version":"0"}],\
-            "success":[{"request_put":{"key":"%1$s","value":"%2$s"}}],\
-            "failure":[{"request_range":{"key":"%1$s"}}]}\
+            {"compare":[{"key":"$KEY","result":"GREATER","target":"VERSION","version":"0"}],\
+            "success":[{"request_put":{"key":"$KEY","value":"$VALUE"}}],\
+            "failure":[{"request_range":{"key":"$KEY"}}]}\
             """;
 
     @Override
@@ -50,7 +50,11 @@ record JsonKeyClient(HttpServers servers) implements KeyClient {
 
     @Override
     public void transact(Tenant tenant, String key) throws IOException, InterruptedException {
-        String result = post(tenant, "kv/txn", TXN.formatted(base64(key), ENCODED_VALUE));
+        String result =
+                post(
+                        tenant,
+                        "kv/txn",
+                        TXN.replace("$KEY", base64(key)).replace("$VALUE", ENCODED_VALUE));
         expect(result.contains("\"succeeded\":true"), result);
     }
 

@@ -9,8 +9,8 @@ import java.util.List;
 record RestKeyClient(HttpServers servers) implements KeyClient {
     private static final String TXN =
             """
-            {"if":[{"key":"%1$s","is":">","version":0}],\
-            "then":[{"put":{"key":"%1$s","value":"%2$s"}}],"else":[{"get":{"key":"%1$s"}}]}\
+            {"if":[{"key":"$KEY","is":">","version":0}],\
+            "then":[{"put":{"key":"$KEY","value":"$VALUE"}}],"else":[{"get":{"key":"$KEY"}}]}\
             """;
 
     @Override
@@ -39,7 +39,13 @@ record RestKeyClient(HttpServers servers) implements KeyClient {
 
     @Override
     public void transact(Tenant tenant, String key) throws IOException, InterruptedException {
-        String result = send(tenant, "POST", "/txn/", "", TXN.formatted(key, VALUE));
+        String result =
+                send(
+                        tenant,
+                        "POST",
+                        "/txn/",
+                        "",
+                        TXN.replace("$KEY", key).replace("$VALUE", VALUE));
         expect(result.contains("\"succeeded\":true"), result);
     }
 
