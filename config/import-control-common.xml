@@ -23,6 +23,10 @@
     <allow pkg="io.leme.wire"/>
   </subpackage>
 
+  <subpackage name="direct">
+    <allow pkg="io.grpc" exact-match="true"/>
+  </subpackage>
+
   <subpackage name="http2">
     <allow pkg="io.netty"/>
   </subpackage>

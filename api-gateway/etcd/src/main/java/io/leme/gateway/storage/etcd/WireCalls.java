@@ -2,17 +2,26 @@ package io.leme.gateway.storage.etcd;
 
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.leme.client.LemeClient;
+import io.leme.client.config.Endpoint;
 import io.leme.client.error.StoreException;
 import io.leme.client.grpc.GrpcKv;
+import io.leme.client.grpc.channel.AuthorHeader;
 import io.leme.client.grpc.channel.CallKind;
+import io.leme.client.grpc.channel.EndpointChannel;
+import io.leme.client.grpc.channel.RequireLeaderHeader;
 import io.leme.client.grpc.channel.ResponseLimit;
+import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.channel.UnaryCalls;
 import io.leme.client.kv.Author;
+import io.leme.common.direct.DirectCalls;
 import io.leme.wire.space.Space;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /// The unary calls of the store in etcd's own messages, for requests that arrive as such. The
 /// futures complete on the network thread, or on a thread of a member in this process.
@@ -22,8 +31,15 @@ public final class WireCalls {
     private static final Metadata.Key<byte[]> SPACE =
             Metadata.Key.of("leme-space-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
+    private static final Metadata.Key<String> USER_AGENT =
+            Metadata.Key.of("user-agent", Metadata.ASCII_STRING_MARSHALLER);
+
     private final UnaryCalls calls;
     private final Metadata headers = new Metadata();
+    private final Metadata directHeaders = RequireLeaderHeader.create();
+
+    /// Null unless the store is one member in this process.
+    private final @Nullable EndpointChannel local;
 
     public WireCalls(LemeClient client) {
         this(((GrpcKv) client.kv()).calls());
@@ -31,25 +47,61 @@ public final class WireCalls {
 
     private WireCalls(UnaryCalls calls) {
         this.calls = calls;
+        directHeaders.put(USER_AGENT, "leme-gateway");
+        List<EndpointChannel> members = calls.context().pool().members();
+        this.local =
+                members.size() == 1
+                                && members.getFirst().endpoint().security()
+                                        == Endpoint.Security.IN_PROCESS
+                        ? members.getFirst()
+                        : null;
     }
 
     /// The same calls, for which the store checks the limits of a key space.
     public WireCalls in(Space space) {
         var copy = new WireCalls(calls);
         copy.headers.put(SPACE, space.toByteArray());
+        copy.directHeaders.merge(copy.headers);
         return copy;
     }
 
     /// @param waits false if the call fails at once while there is no connection or no leader
     public <Q, R> CompletableFuture<R> read(
             MethodDescriptor<Q, R> method, Q request, boolean waits) {
-        return calls.relay(method, request, CallKind.READ, Author.NONE, headers, waits);
+        return send(method, request, CallKind.READ, Author.NONE, waits);
     }
 
     /// Like [#read] for a request that is never sent twice.
     public <Q, R> CompletableFuture<R> write(
             MethodDescriptor<Q, R> method, Q request, Author author, boolean waits) {
-        return calls.relay(method, request, CallKind.WRITE, author, headers, waits);
+        return send(method, request, CallKind.WRITE, author, waits);
+    }
+
+    private <Q, R> CompletableFuture<R> send(
+            MethodDescriptor<Q, R> method, Q request, CallKind kind, Author author, boolean waits) {
+        EndpointChannel member = waits ? null : local;
+        DirectCalls direct =
+                member == null ? null : DirectCalls.SERVERS.get(member.endpoint().host());
+        Metadata own = direct == null ? headers : directHeaders;
+        Metadata all = author.equals(Author.NONE) ? own : AuthorHeader.with(author, own);
+        if (member == null || direct == null) {
+            return calls.relay(method, request, kind, all, waits);
+        }
+        CompletableFuture<R> call = direct.call(method, request, all);
+        CompletableFuture<R> result =
+                call.exceptionallyCompose(failure -> {
+                    Status status = Status.fromThrowable(failure);
+                    return CompletableFuture.failedFuture(
+                            StoreExceptions.of(
+                                    status, kind, !StoreExceptions.isTurnedAway(status), member));
+                });
+        var _ =
+                result.whenComplete((_, _) -> {
+                    if (result.isCancelled()) {
+                        call.cancel(false);
+                    }
+                });
+        return result;
     }
 
     /// See [ResponseLimit].

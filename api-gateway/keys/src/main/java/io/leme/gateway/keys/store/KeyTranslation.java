@@ -14,6 +14,7 @@ import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.rpc.TxnResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
@@ -134,7 +135,9 @@ public record KeyTranslation(SpaceLayout layout, LeaseIds leases) {
     }
 
     private List<KeyValue> local(List<KeyValue> stored) {
-        return stored.stream().map(this::local).toList();
+        List<KeyValue> local = new ArrayList<>(stored.size());
+        stored.forEach(each -> local.add(local(each)));
+        return local;
     }
 
     private static ResponseHeader local(ResponseHeader stored) {

@@ -9,6 +9,7 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -76,10 +77,18 @@ public final class Operations {
         if (test.test(operation)) {
             return true;
         }
-        TxnRequest txn = operation.getRequestTxn();
         return operation.hasRequestTxn()
-                && (txn.getSuccessList().stream().anyMatch(each -> any(each, test))
-                        || txn.getFailureList().stream().anyMatch(each -> any(each, test)));
+                && (any(operation.getRequestTxn().getSuccessList(), test)
+                        || any(operation.getRequestTxn().getFailureList(), test));
+    }
+
+    private static boolean any(List<RequestOp> branch, Predicate<RequestOp> test) {
+        for (RequestOp each : branch) {
+            if (any(each, test)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// Visits the operation, and those at any depth in both branches of it.

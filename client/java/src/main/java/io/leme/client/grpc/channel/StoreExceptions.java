@@ -46,7 +46,7 @@ public final class StoreExceptions {
     }
 
     /// Whether a sick member has refused a call without running it.
-    static boolean isTurnedAway(Status status) {
+    public static boolean isTurnedAway(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE
                 && TURNED_AWAY.equals(status.getDescription());
     }

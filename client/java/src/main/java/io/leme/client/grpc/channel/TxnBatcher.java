@@ -77,10 +77,7 @@ public final class TxnBatcher {
             return alone(txn, author);
         }
         var batched =
-                BatchedTxn.newBuilder()
-                        .setTxn(txn)
-                        .setAuthor(UnaryRequest.AuthoredCall.wire(author))
-                        .build();
+                BatchedTxn.newBuilder().setTxn(txn).setAuthor(AuthorHeader.wire(author)).build();
         var waiting = new Waiting(batched, now, new CompletableFuture<>());
         if (enqueueIfBusy(waiting)) {
             sendLater(takeIfEnough());

@@ -79,12 +79,11 @@ public final class UnaryCalls {
             MethodDescriptor<ReqT, RespT> method,
             ReqT message,
             CallKind kind,
-            Author author,
             Metadata headers,
             boolean waits) {
         UnaryRequest<ReqT, RespT, RespT> request =
                 new UnaryRequest<>(this, method, message, kind, response -> response);
-        request.forAuthor(author).withHeaders(headers).forWaitingThread();
+        request.withHeaders(headers).forWaitingThread();
         return start(waits ? request : request.withoutWaiting());
     }
 

@@ -2,17 +2,18 @@ package io.leme.client.grpc.channel;
 
 import io.grpc.Attributes;
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientCall;
+import io.grpc.ClientInterceptors;
 import io.grpc.ClientStreamTracer;
 import io.grpc.ConnectivityState;
-import io.grpc.ForwardingClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.StreamObserver;
-import io.leme.client.config.Endpoint;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
@@ -49,7 +50,7 @@ final class UnaryRequest<ReqT, RespT, T> {
     private boolean oneMember;
     private boolean awaited;
     private boolean immediate;
-    private @Nullable Author author;
+
     private @Nullable Metadata headers;
     private int logins;
     private int failures;
@@ -92,7 +93,9 @@ final class UnaryRequest<ReqT, RespT, T> {
 
     /// Only a write carries an author.
     UnaryRequest<ReqT, RespT, T> forAuthor(Author passedOn) {
-        author = kind == CallKind.WRITE && !passedOn.equals(Author.NONE) ? passedOn : null;
+        if (kind == CallKind.WRITE && !passedOn.equals(Author.NONE)) {
+            headers = AuthorHeader.with(passedOn, new Metadata());
+        }
         return this;
     }
 
@@ -146,12 +149,10 @@ final class UnaryRequest<ReqT, RespT, T> {
     }
 
     private void send(SentHeadersTracer tracer) {
-        CallOptions options = CallOptions.DEFAULT.withStreamTracerFactory(tracer);
-        // A deadline wakes two timer threads, and a member in this process has a timeout of its
-        // own.
-        if (!immediate || member.endpoint().security() != Endpoint.Security.IN_PROCESS) {
-            options = options.withDeadlineAfter(nanosLeft(), TimeUnit.NANOSECONDS);
-        }
+        CallOptions options =
+                CallOptions.DEFAULT
+                        .withStreamTracerFactory(tracer)
+                        .withDeadlineAfter(nanosLeft(), TimeUnit.NANOSECONDS);
         if (oneMember) {
             options = options.withOption(ClusterPin.EXEMPT, true);
         }
@@ -163,12 +164,14 @@ final class UnaryRequest<ReqT, RespT, T> {
             fail(new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, "not connected"));
             return;
         }
-        ClientCall<ReqT, RespT> call =
-                (immediate ? RequireLeaderHeader.on(channel) : channel)
-                        .newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
-        if (author != null || headers != null) {
-            call = new AuthoredCall<>(call, author, headers);
+        Channel calling = immediate ? RequireLeaderHeader.on(channel) : channel;
+        if (headers != null) {
+            calling =
+                    ClientInterceptors.intercept(
+                            calling, MetadataUtils.newAttachHeadersInterceptor(headers));
         }
+        ClientCall<ReqT, RespT> call =
+                calling.newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
         current = call;
         ResponseObserver observer = new ResponseObserver(member, tracer);
         if (oneMember || calls.context().pool().members().size() == 1) {
@@ -342,56 +345,6 @@ final class UnaryRequest<ReqT, RespT, T> {
                     sent = true;
                 }
             };
-        }
-    }
-
-    /// A call that sends an [Author] and further headers.
-    static final class AuthoredCall<ReqT, RespT>
-            extends ForwardingClientCall.SimpleForwardingClientCall<ReqT, RespT> {
-        private static final Metadata.Key<byte[]> HEADER =
-                Metadata.Key.of("leme-author-bin", Metadata.BINARY_BYTE_MARSHALLER);
-
-        /// A server refuses a call whose headers pass 8 KiB, and a write must not fail for its
-        /// author.
-        private static final int MAX_CHARS = 256;
-
-        private final @Nullable Author author;
-        private final @Nullable Metadata more;
-
-        AuthoredCall(
-                ClientCall<ReqT, RespT> call, @Nullable Author author, @Nullable Metadata more) {
-            super(call);
-            this.more = more;
-            this.author = author;
-        }
-
-        @Override
-        public void start(Listener<RespT> listener, Metadata headers) {
-            if (author != null) {
-                headers.put(HEADER, wire(author).toByteArray());
-            }
-            if (more != null) {
-                headers.merge(more);
-            }
-            super.start(listener, headers);
-        }
-
-        static io.leme.wire.history.Author wire(Author author) {
-            return io.leme.wire.history.Author.newBuilder()
-                    .setUser(cut(author.user()))
-                    .setClient(cut(author.client()))
-                    .setVerb(cut(author.verb()))
-                    .setAuditId(cut(author.auditId()))
-                    .setImpersonator(cut(author.impersonator()))
-                    .build();
-        }
-
-        private static String cut(String text) {
-            if (text.length() <= MAX_CHARS) {
-                return text;
-            }
-            boolean splitsPair = Character.isHighSurrogate(text.charAt(MAX_CHARS - 1));
-            return text.substring(0, splitsPair ? MAX_CHARS - 1 : MAX_CHARS);
         }
     }
 }

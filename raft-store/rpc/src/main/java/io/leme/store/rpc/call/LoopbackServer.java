@@ -6,19 +6,27 @@ import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
+import io.grpc.ServerInterceptors;
+import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.ServerTransportFilter;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.leme.common.direct.DirectCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /// An in-process server with this member's own services, and a channel to it. Services that are
 /// built on other services (locks, elections, the JSON gateway) call them through it, so that they
@@ -67,6 +75,9 @@ public final class LoopbackServer implements AutoCloseable {
                         return transport.toBuilder().set(IDENTITY, identity).build();
                     }
                 });
+        if (!identity.isEmpty()) {
+            DirectCalls.SERVERS.put(name, direct(services, interceptors, identity));
+        }
         try {
             return new LoopbackServer(
                     name,
@@ -78,6 +89,30 @@ public final class LoopbackServer implements AutoCloseable {
         } catch (IOException cannotBe) {
             throw new UncheckedIOException("the name is unique", cannotBe);
         }
+    }
+
+    private static DirectCalls direct(
+            List<ServerServiceDefinition> services,
+            List<ServerInterceptor> interceptors,
+            String identity) {
+        Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+        for (ServerServiceDefinition service : services) {
+            ServerInterceptors.interceptForward(service, interceptors)
+                    .getMethods()
+                    .forEach(each ->
+                            methods.put(each.getMethodDescriptor().getFullMethodName(), each));
+        }
+        Attributes attributes = Attributes.newBuilder().set(IDENTITY, identity).build();
+        Context marked = Context.ROOT.withValue(IN_PROCESS, true);
+        return new DirectCalls() {
+            @Override
+            public <Q, R> CompletableFuture<R> call(
+                    MethodDescriptor<Q, R> method, Q request, Metadata headers) {
+                var served = Objects.requireNonNull(methods.get(method.getFullMethodName()));
+                return new DirectCall<>(served, method, attributes, marked)
+                        .start(method.streamRequest(request), headers);
+            }
+        };
     }
 
     /// Whether the current call came through the in-process transport, which reads a response
@@ -103,6 +138,7 @@ public final class LoopbackServer implements AutoCloseable {
 
     @Override
     public void close() {
+        DirectCalls.SERVERS.remove(name);
         channel.shutdownNow();
         server.shutdownNow();
     }
