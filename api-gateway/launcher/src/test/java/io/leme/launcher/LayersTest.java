@@ -62,7 +62,11 @@ final class LayersTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        "io.leme.gateway.server", "io.leme.gateway.http..", KMS, OUTBOUND)
+                        "io.leme.gateway.server",
+                        "io.leme.gateway.http..",
+                        "io.leme.common.http2",
+                        KMS,
+                        OUTBOUND)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("com.linecorp.armeria..", "io.netty..")
@@ -85,9 +89,13 @@ final class LayersTest {
         noClasses()
                 .that()
                 .resideOutsideOfPackages(
-                        KMS, KEYS, "io.leme.common.etcdjson", "io.leme.common.recipe")
+                        KMS,
+                        KEYS,
+                        "io.leme.common.etcdjson",
+                        "io.leme.common.direct",
+                        "io.leme.common.recipe")
                 .and()
-                .haveNameNotMatching(".*[.]GrpcSpaceWatches([$].*)?")
+                .haveNameNotMatching(".*[.](GrpcSpaceWatches|WireCalls)([$].*)?")
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.leme.wire..", "io.grpc..")

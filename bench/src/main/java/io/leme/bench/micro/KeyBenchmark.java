@@ -60,7 +60,7 @@ public class KeyBenchmark extends Microbenchmark {
                         new GrpcSpaceWatches(store),
                         "/registry",
                         () -> parts.catalog,
-                        _ -> KeyLimits.DEFAULT,
+                        new KeyLimits(),
                         () -> 0,
                         () -> nanos.addAndGet(1_000_000),
                         new Random(1));

@@ -18,6 +18,9 @@ public final class GrpcProtocol {
 
     public static final String TIMEOUT = "grpc-timeout";
 
+    /// What [#timeoutAfter] returns when the deadline has passed.
+    public static final String NO_TIME = "0m";
+
     /// The service of health checks, which anybody may call.
     public static final String HEALTH = "/grpc.health.v1.Health/";
 
@@ -40,13 +43,17 @@ public final class GrpcProtocol {
         return field.isEmpty() ? Optional.empty() : timeout(field);
     }
 
-    /// The value of [#TIMEOUT] for the time that a call has left, up to a day.
-    public static String timeoutField(Duration left) {
-        return Math.clamp(left.toMillis(), 0, MAX_TIMEOUT) + "m";
+    /// The value of [#TIMEOUT] when so much of its time has passed, up to a day. An invalid one
+    /// stays.
+    public static String timeoutAfter(CharSequence value, long passedNanos) {
+        return timeout(value)
+                .map(whole ->
+                        Math.clamp(whole.minusNanos(passedNanos).toMillis(), 0, MAX_TIMEOUT) + "m")
+                .orElse(value.toString());
     }
 
     /// @return empty if the value is invalid
-    public static Optional<Duration> timeout(CharSequence value) {
+    private static Optional<Duration> timeout(CharSequence value) {
         Matcher field = DURATION.matcher(value);
         return field.matches()
                 ? Optional.ofNullable(UNITS.get(field.group(2)))

@@ -389,7 +389,7 @@ class LaggingKeySpaceTest {
                         new GrpcSpaceWatches(client),
                         prefix,
                         () -> catalog,
-                        _ -> KeyLimits.DEFAULT,
+                        new KeyLimits(),
                         oldest::get,
                         System::nanoTime,
                         new Random(1)),

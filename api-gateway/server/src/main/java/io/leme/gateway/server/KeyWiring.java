@@ -23,14 +23,10 @@ import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.workqueue.WorkGate;
-import io.leme.wire.space.Amounts;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 
@@ -39,9 +35,6 @@ import java.util.function.UnaryOperator;
 /// @param gateways as etcd's clients see them
 /// @param changes counts those that end a kept decision; empty if none may be kept
 record KeyWiring(KeyApi api, Gateways gateways, Optional<LongSupplier> changes) {
-    /// As long as a request waits for the store.
-    private static final Duration QUOTAS_WAIT = Duration.ofSeconds(10);
-
     /// Keys have connections of their own, so that the store shares itself between them and
     /// objects.
     static KeyWiring open(ServerSettings settings, ApiWiring wiring) {
@@ -66,7 +59,8 @@ record KeyWiring(KeyApi api, Gateways gateways, Optional<LongSupplier> changes) 
                         new GrpcSpaceWatches(connection.client()),
                         settings.store().prefix(),
                         catalog,
-                        limits(wiring),
+                        context.closer()
+                                .add(new KeyLimits().follow(core("resourcequotas", wiring))),
                         oldest,
                         context.nanoTime(),
                         new SecureRandom());
@@ -102,32 +96,23 @@ record KeyWiring(KeyApi api, Gateways gateways, Optional<LongSupplier> changes) 
                         .map(roles -> withAccounts(roles, wiring)));
     }
 
-    private static Function<String, Amounts> limits(ApiWiring wiring) {
-        var limits = new KeyLimits();
-        ResourceInformer quotas = follow("resourcequotas", limits, wiring);
-        return namespace -> {
-            if (!quotas.isSynced() && !ResourceInformer.awaitAll(List.of(quotas), QUOTAS_WAIT)) {
-                throw ApiErrors.retryLater("the quotas have not been read yet");
-            }
-            return limits.of(namespace);
-        };
-    }
-
     private static LongSupplier withAccounts(LongSupplier roles, ApiWiring wiring) {
         ResourceInformer accounts =
-                follow("serviceaccounts", ResourceInformer.Listener.NONE, wiring);
+                wiring.context()
+                        .closer()
+                        .add(
+                                ResourceInformer.start(
+                                        core("serviceaccounts", wiring),
+                                        ResourceInformer.Listener.NONE));
         return () -> roles.getAsLong() + accounts.changes();
     }
 
-    private static ResourceInformer follow(
-            String plural, ResourceInformer.Listener listener, ApiWiring wiring) {
-        Resource resource =
-                wiring.registry()
-                        .catalog()
-                        .get()
-                        .find(new GroupVersionResource("", "v1", plural))
-                        .orElseThrow();
-        return wiring.context().closer().add(ResourceInformer.start(resource, listener));
+    private static Resource core(String plural, ApiWiring wiring) {
+        return wiring.registry()
+                .catalog()
+                .get()
+                .find(new GroupVersionResource("", "v1", plural))
+                .orElseThrow();
     }
 
     /// @param filters builds the full chain around a handler

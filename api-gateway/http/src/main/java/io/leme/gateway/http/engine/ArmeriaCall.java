@@ -5,6 +5,7 @@ import com.linecorp.armeria.common.HttpRequest;
 import com.linecorp.armeria.common.HttpResponse;
 import com.linecorp.armeria.server.ServiceRequestContext;
 import io.leme.gateway.authn.Credentials;
+import io.leme.gateway.http.GrpcProtocol;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.http.request.RequestPath;
@@ -14,10 +15,12 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /// A request that Armeria has received, with its memory and its future response.
 record ArmeriaCall(
@@ -25,10 +28,16 @@ record ArmeriaCall(
         HttpRequest http,
         Reservation memory,
         RequestBodyReader body,
-        CompletableFuture<HttpResponse> response) {
+        CompletableFuture<HttpResponse> response,
+        LongSupplier ageNanos) {
     private static final long RESET_MILLIS = 200;
 
-    static ArmeriaCall of(ServiceRequestContext context, HttpRequest http, RequestPool pool) {
+    static ArmeriaCall of(
+            ServiceRequestContext context,
+            HttpRequest http,
+            RequestPool pool,
+            LongSupplier nanoTime) {
+        long arrived = nanoTime.getAsLong();
         var response = new CompletableFuture<HttpResponse>();
         Reservation memory =
                 pool.open(() -> {
@@ -41,7 +50,12 @@ record ArmeriaCall(
                     }
                 });
         return new ArmeriaCall(
-                context, http, memory, new RequestBodyReader(http, memory), response);
+                context,
+                http,
+                memory,
+                new RequestBodyReader(http, memory),
+                response,
+                () -> nanoTime.getAsLong() - arrived);
     }
 
     Request request() {
@@ -53,7 +67,7 @@ record ArmeriaCall(
                 // Armeria's own path has lost doubled slashes, and all after a `;` in a segment.
                 RequestPath.decode(target),
                 query == null ? Query.EMPTY : Query.parse(query),
-                http.headers()::getAll,
+                this::header,
                 this::headerNames,
                 new Credentials(TlsTermination.clientCertificates(context), token()),
                 context.remoteAddress().toString(),
@@ -73,6 +87,16 @@ record ArmeriaCall(
             var _ = channel.closeFuture().addListener(closed);
             var _ = complete.thenRun(() -> channel.closeFuture().removeListener(closed));
         }
+    }
+
+    /// A deadline counts from the arrival, so its field has the time that is left.
+    private List<String> header(String name) {
+        List<String> values = http.headers().getAll(name);
+        return name.equals(GrpcProtocol.TIMEOUT)
+                ? values.stream()
+                        .map(each -> GrpcProtocol.timeoutAfter(each, ageNanos.getAsLong()))
+                        .toList()
+                : values;
     }
 
     private static String queryOf(String target) {

@@ -96,7 +96,7 @@ final class ArmeriaService implements HttpService {
         if (context.sessionProtocol().isMultiplex() && !admitHttp2(context)) {
             return HttpResponse.of(HttpStatus.HTTP_VERSION_NOT_SUPPORTED);
         }
-        var call = ArmeriaCall.of(context, request, memory);
+        var call = ArmeriaCall.of(context, request, memory, keys.nanoTime());
         boolean awaited = drain.enter() || isProbe(context.path());
         if (!awaited) {
             drain.leave();

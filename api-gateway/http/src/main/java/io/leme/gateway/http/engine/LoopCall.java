@@ -11,7 +11,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -98,17 +97,13 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
 
     @Override
     public boolean isLate() {
-        return timeLeft().filter(left -> !left.isPositive()).isPresent();
+        return timeLeft().filter(GrpcProtocol.NO_TIME::equals).isPresent();
     }
 
-    private Optional<Duration> timeLeft() {
-        CharSequence field = headers.get(GrpcProtocol.TIMEOUT);
-        return field == null
-                ? Optional.empty()
-                : GrpcProtocol.timeout(field)
-                        .map(whole ->
-                                whole.minusNanos(
-                                        router.port().nanoTime().getAsLong() - arrivedNanos));
+    private Optional<String> timeLeft() {
+        long ageNanos = router.port().nanoTime().getAsLong() - arrivedNanos;
+        return Optional.ofNullable(headers.get(GrpcProtocol.TIMEOUT))
+                .map(field -> GrpcProtocol.timeoutAfter(field, ageNanos));
     }
 
     @Override
@@ -140,9 +135,7 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
     public void passOn() {
         execute(() -> {
             if (end()) {
-                timeLeft()
-                        .ifPresent(left ->
-                                headers.set(GrpcProtocol.TIMEOUT, GrpcProtocol.timeoutField(left)));
+                timeLeft().ifPresent(left -> headers.set(GrpcProtocol.TIMEOUT, left));
                 router.passOn(stream, request);
             }
         });

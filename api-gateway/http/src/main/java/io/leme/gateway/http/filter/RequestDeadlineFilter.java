@@ -38,6 +38,9 @@ public final class RequestDeadlineFilter implements Filter, AutoCloseable {
             return next.handle(exchange);
         }
 
+        if (exchange.request().header(GrpcProtocol.TIMEOUT).equals(GrpcProtocol.NO_TIME)) {
+            throw ApiErrors.timeout("the deadline has passed before the request began");
+        }
         RequestDeadlines.Deadline deadline = deadlines.start(limit(exchange).toNanos());
         try {
             if (exchange.info().payload() == RequestInfo.Payload.KEYS) {

@@ -14,6 +14,7 @@ import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.Request;
 import io.leme.gateway.keys.space.CrossSite;
+import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.wire.rpc.KVGrpc;
@@ -81,9 +82,17 @@ public record JsonCalls(Handler grpc) implements Handler {
                     ? error(status)
                     : json(status, EtcdJson.streamError(status));
         }
-        // The response of a write must not be refused, and has been charged for.
-        if (method.equals(KVGrpc.getRangeMethod())) {
+        try {
             reserve(reply.body().length);
+        } catch (ApiException refused) {
+            // A client would repeat a call that is refused.
+            if (!method.equals(KVGrpc.getRangeMethod())) {
+                return error(
+                        status(
+                                GrpcReplies.trailers(
+                                        KeyErrors.appliedBut("its response is too large"))));
+            }
+            throw refused;
         }
         return json(status, texts(method, reply.body(), EtcdJson::response).getFirst());
     }

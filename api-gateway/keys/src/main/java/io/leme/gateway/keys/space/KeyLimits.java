@@ -3,27 +3,35 @@ package io.leme.gateway.keys.space;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceInformer;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.format.Quantity;
+import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.wire.space.Amounts;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /// The limits of all namespaces, and their names in a `ResourceQuota`.
 ///
 /// Threads: one follows the quotas, and any may ask.
-public final class KeyLimits implements ResourceInformer.Listener {
+public final class KeyLimits implements ResourceInformer.Listener, AutoCloseable {
     /// Each holds unless a quota of the namespace names it.
-    public static final Amounts DEFAULT =
+    private static final Amounts DEFAULT =
             Amounts.newBuilder().setKeys(1_000_000).setBytes(256L << 20).setLeases(10_000).build();
 
     static final String KEYS = "count/keys.kv.leme.io";
     static final String BYTES = "kv.leme.io/bytes";
     static final String LEASES = "count/leases.kv.leme.io";
+
+    /// As long as a request waits for the store.
+    private static final Duration QUOTAS_WAIT = Duration.ofSeconds(10);
 
     /// Sums of limits do not overflow.
     private static final BigDecimal GREATEST = BigDecimal.valueOf(1L << 56);
@@ -31,8 +39,30 @@ public final class KeyLimits implements ResourceInformer.Listener {
     private final Map<String, Map<String, ObjectNode>> quotas = new HashMap<>();
     private final Map<String, Amounts> limits = new ConcurrentHashMap<>();
 
+    private @Nullable ResourceInformer informer;
+
+    /// Without this, all namespaces have the default limits.
+    public KeyLimits follow(Resource resourceQuotas) {
+        informer = ResourceInformer.start(resourceQuotas, this);
+        return this;
+    }
+
+    /// Waits until the quotas have first been read.
+    void awaitQuotas() {
+        if (informer != null && !ResourceInformer.awaitAll(List.of(informer), QUOTAS_WAIT)) {
+            throw ApiErrors.retryLater("the quotas have not been read yet");
+        }
+    }
+
+    @Override
+    public void close() {
+        if (informer != null) {
+            informer.close();
+        }
+    }
+
     /// Never waits.
-    public Amounts of(String namespace) {
+    Amounts of(String namespace) {
         return limits.getOrDefault(namespace, DEFAULT);
     }
 

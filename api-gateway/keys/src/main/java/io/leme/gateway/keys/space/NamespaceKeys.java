@@ -129,7 +129,7 @@ public final class NamespaceKeys {
     }
 
     public Amounts limits() {
-        return context.limits().apply(guard.name());
+        return context.limits().of(guard.name());
     }
 
     public Amounts usage() {

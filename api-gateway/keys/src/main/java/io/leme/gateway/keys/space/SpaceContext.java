@@ -8,8 +8,6 @@ import io.leme.gateway.storage.SpaceWatches;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
-import io.leme.wire.space.Amounts;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -18,7 +16,6 @@ import java.util.random.RandomGenerator;
 ///
 /// @param objectPrefix of the objects' keys, usually `/registry`
 /// @param catalog has the namespaces
-/// @param limits of a namespace; waits only until the quotas have first been read
 /// @param oldestRevision the first that the ordinary API may read
 /// @param random for secrets
 public record SpaceContext(
@@ -26,16 +23,15 @@ public record SpaceContext(
         SpaceWatches watches,
         String objectPrefix,
         Supplier<ResourceCatalog> catalog,
-        Function<String, Amounts> limits,
+        KeyLimits limits,
         LongSupplier oldestRevision,
         LongSupplier nanoTime,
         RandomGenerator random) {
     /// The same, with the calls for the key space of one namespace.
     SpaceContext in(String namespace, SpaceLayout layout) {
-        // Later calls may be made on an event loop.
-        var _ = limits.apply(namespace);
+        limits.awaitQuotas();
         return new SpaceContext(
-                store.in(layout, () -> limits.apply(namespace)),
+                store.in(layout, () -> limits.of(namespace)),
                 watches,
                 objectPrefix,
                 catalog,
