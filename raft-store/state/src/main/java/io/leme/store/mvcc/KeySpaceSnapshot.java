@@ -20,6 +20,7 @@ import io.leme.store.mvcc.range.RangeQuery;
 import io.leme.store.mvcc.range.RecentPages;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.mvcc.txn.TxnCheck;
 import io.leme.store.mvcc.txn.TxnPath;
 import io.leme.store.storage.CancellableReader;
@@ -27,6 +28,7 @@ import io.leme.store.storage.Reader;
 import io.leme.store.storage.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
@@ -70,12 +72,21 @@ final class KeySpaceSnapshot {
     /// @throws StoreErrorException when the revision is compacted or in the future
     RangeQuery range(Range range, boolean mayWait) {
         revisions().requireReadable(range.revision());
-        KeyReader reader = mayWait ? keys : new KeyReader(snapshot.inMemory(), histogram);
-        return new RangeQuery(reader, range, position.revision(), pages);
+        return new RangeQuery(reader(mayWait), range, position.revision(), pages);
     }
 
-    Result.TxnDone readOnly(Transaction txn) {
-        TxnPath path = TxnPath.decide(txn, keys);
+    private KeyReader reader(boolean mayWait) {
+        return mayWait ? keys : new KeyReader(snapshot.inMemory(), histogram);
+    }
+
+    Optional<Bytes> value(Bytes key) {
+        return Optional.ofNullable(new KeyReader(snapshot).latest(key)).map(StoredVersion::value);
+    }
+
+    /// @param mayWait as for [#range]
+    Result.TxnDone readOnly(Transaction txn, boolean mayWait) {
+        KeyReader reader = reader(mayWait);
+        TxnPath path = TxnPath.decide(txn, reader);
         TxnCheck.checkRanges(path, revisions());
         MemoryLimit limit =
                 path.isSingleKeyOperation() ? MemoryLimit.none() : MemoryLimit.ofLocalRead();
@@ -85,7 +96,7 @@ final class KeySpaceSnapshot {
             if (!(operation instanceof Range range)) {
                 throw new IllegalArgumentException("a view runs transactions of ranges only");
             }
-            responses.add(new RangeQuery(keys, range, position.revision(), pages).run(limit));
+            responses.add(new RangeQuery(reader, range, position.revision(), pages).run(limit));
         }
         return new Result.TxnDone(position.revision(), path.succeeded(), responses);
     }

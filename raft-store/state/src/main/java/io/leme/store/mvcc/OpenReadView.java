@@ -11,6 +11,7 @@ import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.StatePosition;
 import io.leme.store.storage.Reader;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -75,7 +76,12 @@ final class OpenReadView implements ReadView {
 
     @Override
     public Result.TxnDone readOnly(Transaction txn) {
-        return read(snapshot -> snapshot.readOnly(txn));
+        return read(snapshot -> snapshot.readOnly(txn, mayWait));
+    }
+
+    @Override
+    public Optional<Bytes> value(Bytes key) {
+        return read(snapshot -> snapshot.value(key));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionWindow;
 import io.leme.store.storage.Reader;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /// A consistent view of the key space: data, revision and compact revision belong together and do
@@ -53,6 +54,9 @@ public interface ReadView extends AutoCloseable {
     ///
     /// @throws IllegalArgumentException when the chosen branch holds another operation
     Result.TxnDone readOnly(Transaction txn);
+
+    /// The current value of a key. Unlike a range, this does not fail when the state is withdrawn.
+    Optional<Bytes> value(Bytes key);
 
     /// Reads the history for watchers: the events of the selected `keys` from revision `from` to
     /// `to`, both inclusive. Returns complete revisions in order, and at most `maxRevisions` that

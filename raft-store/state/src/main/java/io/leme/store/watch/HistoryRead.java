@@ -116,6 +116,10 @@ final class HistoryRead {
         storeRevision = view.revision();
         next = storeRevision + 1;
         for (Share share : all.values()) {
+            WatchedSpace space = share.request.selection.space();
+            if (space != null) {
+                space.readOffset(view);
+            }
             if (share.request.from < view.compactRevision()) {
                 share.compactRevision = view.compactRevision();
             } else {

@@ -3,13 +3,11 @@ package io.leme.store.watch;
 import io.leme.common.space.LeaseRotation;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
-import io.leme.store.command.Range;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.revision.Event;
 import java.util.Arrays;
-import java.util.List;
 
 /// A key space as its watchers see it: keys without its prefix, and lease IDs without its offset.
 /// Spaces with the same prefix are equal, so that their watchers share encoded events.
@@ -60,22 +58,37 @@ public final class WatchedSpace {
 
     /// A space that is being removed may have lost its offset. A stored ID would reveal it.
     private long localLease(long stored, long revision) {
-        Offset known = offset;
-        if (known.readAt < revision) {
-            known = readOffset();
-            offset = known;
+        if (offset.readAt < revision) {
+            try (ReadView view = views.open()) {
+                readOffset(view);
+            }
         }
-        return known.value < 0 ? 0 : LeaseRotation.rotate(stored, -known.value);
+        long known = offset.value;
+        return known < 0 ? 0 : LeaseRotation.rotate(stored, -known);
     }
 
-    private Offset readOffset() {
-        try (ReadView view = views.open()) {
-            List<VersionedKeyValue> kvs = view.range(Range.of(KeyInterval.single(offsetKey))).kvs();
-            return new Offset(
-                    kvs.isEmpty() ? -1 : Long.parseLong(kvs.getFirst().value().toUtf8()),
-                    view.revision());
+    /// A thread that has a view calls this before it translates that view's events. It must not
+    /// open a second one, because the next state waits for the first to be closed.
+    void readOffset(ReadView view) {
+        if (offset.readAt < view.revision()) {
+            keep(
+                    new Offset(
+                            view.value(offsetKey).map(WatchedSpace::parse).orElse(-1L),
+                            view.revision()));
+        }
+    }
+
+    private synchronized void keep(Offset read) {
+        if (read.readAt > offset.readAt) {
+            offset = read;
+        }
+    }
+
+    private static long parse(Bytes value) {
+        try {
+            return Long.parseLong(value.toUtf8());
         } catch (NumberFormatException overwritten) {
-            return new Offset(-1, 0);
+            return -1;
         }
     }
 

@@ -9,13 +9,20 @@ import io.leme.store.apply.StateUnderTest;
 import io.leme.store.base.Bytes;
 import io.leme.store.base.KeyInterval;
 import io.leme.store.command.Range;
+import io.leme.store.command.Transaction;
 import io.leme.store.error.StoreError;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.compaction.CompactionSweepTest;
 import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.revision.KeySink;
 import io.leme.store.mvcc.revision.StatePosition;
+import io.leme.store.storage.CancellableReader;
+import io.leme.store.storage.Cursor;
 import io.leme.store.storage.HeapBackend;
+import io.leme.store.storage.NotInMemoryException;
+import io.leme.store.storage.Reader;
+import io.leme.store.storage.Snapshot;
+import io.leme.store.storage.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +97,56 @@ final class SnapshotPublisherTest {
                     .hasMessage(StoreError.STOPPED.text());
 
             assertThat(given).containsExactly(Bytes.utf8("a"));
+            assertThat(old.value(Bytes.utf8("b"))).hasValue(Bytes.utf8("1"));
             old.close();
+        }
+    }
+
+    @Test
+    void aTransactionOnAnEventLoopReadsOnlyWhatIsInMemory() {
+        var publisher = new SnapshotPublisher();
+        var get =
+                new Transaction(
+                        List.of(),
+                        List.of(Range.of(KeyInterval.single(Bytes.utf8("a")))),
+                        List.of());
+        try (var backend = HeapBackend.open(root)) {
+            publisher.publish(
+                    new OnDisk(backend.snapshot()), StatePosition.FRESH, KeyCounter.of(backend));
+
+            try (ReadView view = publisher.open()) {
+                assertThat(view.readOnly(get).succeeded()).isTrue();
+                assertThatThrownBy(() -> view.inMemory().readOnly(get))
+                        .isInstanceOf(NotInMemoryException.class);
+            } finally {
+                publisher.close();
+            }
+        }
+    }
+
+    private record OnDisk(Snapshot rows) implements Snapshot {
+        @Override
+        public Bytes get(Table table, Bytes key) {
+            return rows.get(table, key);
+        }
+
+        @Override
+        public Cursor cursor(Table table, Bytes from, Bytes until) {
+            return rows.cursor(table, from, until);
+        }
+
+        @Override
+        public Reader inMemory() {
+            return new CancellableReader(
+                    rows,
+                    () -> {
+                        throw new NotInMemoryException();
+                    });
+        }
+
+        @Override
+        public void close() {
+            rows.close();
         }
     }
 

@@ -149,6 +149,11 @@ final class ScriptedStore implements ReadViewSource {
         }
 
         @Override
+        public Optional<Bytes> value(Bytes key) {
+            return Optional.empty();
+        }
+
+        @Override
         public List<Bytes> leaseKeys(long lease) {
             return List.of();
         }
