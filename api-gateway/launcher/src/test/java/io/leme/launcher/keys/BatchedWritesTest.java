@@ -1,7 +1,6 @@
 package io.leme.launcher.keys;
 
 import static io.leme.client.kv.ByteSequence.utf8;
-import static io.leme.fixtures.Eventually.assertEventually;
 import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -10,41 +9,33 @@ import com.google.protobuf.ByteString;
 import io.leme.client.LemeClient;
 import io.leme.client.error.Await;
 import io.leme.client.grpc.GrpcKv;
-import io.leme.client.grpc.channel.TxnBatcher;
 import io.leme.client.history.Change;
 import io.leme.client.history.ChangesQuery;
-import io.leme.client.kv.Author;
 import io.leme.client.kv.KeyRange;
 import io.leme.common.lifecycle.Closer;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.launcher.cli.TestStore;
-import io.leme.testbed.cluster.EtcdProcess;
 import io.leme.wire.batch.BatchGrpc;
 import io.leme.wire.batch.BatchedTxn;
+import io.leme.wire.batch.TxnOutcome;
 import io.leme.wire.batch.TxnsRequest;
+import io.leme.wire.batch.TxnsResponse;
 import io.leme.wire.rpc.TxnRequest;
-import io.leme.wire.rpc.TxnResponse;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Writes of many threads, which share calls of Leme and get a call each on etcd.
-@Tag("process")
+/// The store's service Batch.
+@Tag("server")
 class BatchedWritesTest {
-    private static final int WRITES = 400;
+    private static final int WRITES = 100;
 
     @AutoClose private final Closer closer = new Closer();
-    private final Map<String, Integer> calls = new ConcurrentHashMap<>();
 
     @Test
     void eachWriteOfABatchHasItsOwnRevisionOutcomeAndAuthor(@TempDir Path folder) throws Exception {
@@ -62,7 +53,6 @@ class BatchedWritesTest {
 
         writeAll(client);
 
-        assertThat(calls.get("lemepb.Batch/Txns")).isPositive();
         List<Change> changes =
                 client.history().changes(ChangesQuery.of(KeyRange.prefix(utf8("k")))).changes();
         assertThat(changes)
@@ -70,17 +60,6 @@ class BatchedWritesTest {
                 .allSatisfy(change ->
                         assertThat(change.stamp().author().user())
                                 .isEqualTo(change.event().kv().key().toUtf8()));
-    }
-
-    @Test
-    void onEtcdEachWriteIsSentOnceByItself(@TempDir Path folder) throws Exception {
-        LemeClient client = connect(closer.add(EtcdProcess.start(folder)).endpoint());
-        // Attempts before etcd listens would be counted too.
-        assertEventually(() -> assertThat(client.kv().get(utf8("k")).kvs()).isEmpty());
-
-        writeAll(client);
-
-        assertThat(calls.get("etcdserverpb.KV/Txn")).isEqualTo(WRITES);
     }
 
     @Test
@@ -110,39 +89,33 @@ class BatchedWritesTest {
     }
 
     /// Every second write names a lease that does not exist.
-    private static void writeAll(LemeClient client) throws Exception {
-        var batcher = new TxnBatcher(((GrpcKv) client.kv()).calls(), Thread::startVirtualThread);
-        List<Future<TxnResponse>> results = new ArrayList<>();
-        try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            for (int i = 0; i < WRITES; i++) {
-                var key = ByteString.copyFromUtf8("k" + i);
-                var txn =
-                        TxnRequest.newBuilder().addSuccess(Operations.put(key, key, i % 2)).build();
-                results.add(
-                        threads.submit(() ->
-                                batcher.write(
-                                        txn, new Author(key.toStringUtf8(), "", "", "", ""))));
-            }
+    private static void writeAll(LemeClient client) {
+        var batch = TxnsRequest.newBuilder();
+        for (int i = 0; i < WRITES; i++) {
+            var key = ByteString.copyFromUtf8("k" + i);
+            BatchedTxn.Builder txn = batch.addTxnsBuilder();
+            txn.getTxnBuilder().addSuccess(Operations.put(key, key, i % 2));
+            txn.getAuthorBuilder().setUser(key.toStringUtf8());
         }
+        List<TxnOutcome> outcomes =
+                Await.answer(
+                        ((GrpcKv) client.kv())
+                                .calls()
+                                .write(
+                                        BatchGrpc.getTxnsMethod(),
+                                        batch.build(),
+                                        TxnsResponse::getOutcomesList));
         Set<Long> revisions = new HashSet<>();
         for (int i = 0; i < WRITES; i += 2) {
-            long revision = results.get(i).get().getHeader().getRevision();
+            long revision = outcomes.get(i).getResponse().getHeader().getRevision();
             assertThat(revisions.add(revision)).isTrue();
             assertThat(client.kv().get(utf8("k" + i)).first().orElseThrow().modRevision())
                     .isEqualTo(revision);
-            assertThat(results.get(i + 1).exceptionNow())
-                    .hasMessageContaining("lease not found (NOT_FOUND, REJECTED)");
+            assertThat(outcomes.get(i + 1).getMessage()).contains("lease not found");
         }
     }
 
     private LemeClient connect(String endpoint) {
-        return closer.add(
-                LemeClient.builder()
-                        .endpoints(endpoint)
-                        .observer((method, _) -> {
-                            calls.merge(method, 1, Integer::sum);
-                            return _ -> {};
-                        })
-                        .build());
+        return closer.add(LemeClient.builder().endpoints(endpoint).build());
     }
 }

@@ -21,7 +21,7 @@ public final class AuthorHeader {
         return headers;
     }
 
-    static io.leme.wire.history.Author wire(Author author) {
+    private static io.leme.wire.history.Author wire(Author author) {
         return io.leme.wire.history.Author.newBuilder()
                 .setUser(cut(author.user()))
                 .setClient(cut(author.client()))

@@ -87,13 +87,6 @@ public final class UnaryCalls {
         return start(waits ? request : request.withoutWaiting());
     }
 
-    /// Like [#await] for a write that is sent now or never.
-    <ReqT, RespT> RespT awaitImmediate(MethodDescriptor<ReqT, RespT> method, ReqT message) {
-        UnaryRequest<ReqT, RespT, RespT> request =
-                new UnaryRequest<>(this, method, message, CallKind.WRITE, response -> response);
-        return Await.answer(start(request.withoutWaiting().forWaitingThread()));
-    }
-
     /// Sends a request to this member only, in one attempt.
     public <ReqT, RespT, T> CompletableFuture<T> callMember(
             EndpointChannel member,
