@@ -127,10 +127,6 @@ public final class KeyCalls {
         return client;
     }
 
-    public boolean isWritable() {
-        return writable;
-    }
-
     public MemoryBudget memory() {
         return memory;
     }

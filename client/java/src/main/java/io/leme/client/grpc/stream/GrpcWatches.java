@@ -50,15 +50,6 @@ public final class GrpcWatches implements Watches, AutoCloseable {
         return session;
     }
 
-    /// Starts a watcher that fails with `RESOURCE_EXHAUSTED` if the events of one revision take
-    /// more memory than this.
-    public Watcher watch(WatchRequest request, WatchListener listener, long maxRevisionBytes) {
-        WatchSession session = newSession(request, listener, context.executorFor(listener));
-        session.limitRevisions(maxRevisionBytes);
-        session.start();
-        return session;
-    }
-
     @Override
     public Flow.Publisher<WatchEvent> publisher(WatchRequest request) {
         WatchRequest alone = request.withOwnStream(true);

@@ -57,7 +57,7 @@ final class WatchSession implements Watcher {
     private boolean endsWithCluster;
     private boolean loggedInAgain;
     private long lastEventRevision;
-    private long maxRevisionBytes = Long.MAX_VALUE;
+
     private List<Event> fragments = new ArrayList<>();
     private boolean disconnectReported;
     private boolean connected;
@@ -108,11 +108,6 @@ final class WatchSession implements Watcher {
         boolean first = !connected && !loggedInAgain;
         loggedInAgain = true;
         return first;
-    }
-
-    /// To be called before [#start].
-    void limitRevisions(long bytes) {
-        maxRevisionBytes = bytes;
     }
 
     /// The id that the server assigned on the current call.
@@ -192,7 +187,7 @@ final class WatchSession implements Watcher {
         List<Event> fresh = complete.stream().filter(this::isNew).toList();
         fragments = new ArrayList<>(fragments.subList(complete.size(), fragments.size()));
         if (fresh.isEmpty()) {
-            refuseLargeRevision();
+
             return false;
         }
         lastEventRevision = fresh.get(fresh.size() - 1).getKv().getModRevision();
@@ -205,19 +200,6 @@ final class WatchSession implements Watcher {
         storeRevision = Math.max(storeRevision, sentAt);
         long weight = fresh.stream().mapToLong(WatchSession::weight).sum();
         return enqueue(weight, () -> listener.onEvents(WatchConverter.batch(fresh, sentAt)));
-    }
-
-    /// Ends the watcher after the calls that are pending.
-    private void refuseLargeRevision() {
-        if (maxRevisionBytes < Long.MAX_VALUE
-                && fragments.stream().mapToLong(WatchSession::weight).sum() > maxRevisionBytes) {
-            var failure =
-                    new StoreException(
-                            ErrorFamily.REJECTED,
-                            ErrorCode.RESOURCE_EXHAUSTED,
-                            "a revision is too large for the watcher");
-            queue.add(0, () -> stream.fail(this, failure));
-        }
     }
 
     /// Only the last revision of a fragment can go on in the next. The others are passed on at
