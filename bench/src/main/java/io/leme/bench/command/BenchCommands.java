@@ -374,9 +374,9 @@ public final class BenchCommands {
             delivery of its event. Writes time and allocation to stages.txt and stages.json.
             $ leme bench stages --baseline leme-bench-stages/stages.json
             * --baseline FILE  Compare with the stages.json of an earlier run.
-            * --stages LIST  Any of decode, update, patch, encode, key-put, key-rest-put, parse,
-                envelope, log, apply, sweep, match, fan-out, cache, deliver, key-fan-out (default:
-                all).
+            * --stages LIST  Any of decode, update, patch, encode, key-put, key-port,
+                key-rest-put, parse, envelope, log, apply, sweep, match, fan-out, cache, deliver
+                (default: all).
             --duration DURATION = 5s  Length of the measurement of each stage.
             --warm-up DURATION = 7s  Unmeasured time before it.
             * --output-dir --output DIR = leme-bench-stages  Directory for the results.

@@ -1,140 +1,147 @@
 package io.leme.bench.micro;
 
 import com.google.protobuf.ByteString;
-import io.leme.gateway.authn.AuthenticationResult;
-import io.leme.gateway.http.GrpcProtocol;
-import io.leme.gateway.http.Handler;
+import io.grpc.ManagedChannel;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.leme.gateway.http.CallHead;
+import io.leme.gateway.http.HttpField;
+import io.leme.gateway.http.LoopCalls;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.keys.KeyApi;
-import io.leme.gateway.keys.grpc.Gateways;
-import io.leme.gateway.keys.space.KeyFilters;
-import io.leme.gateway.keys.space.KeyLimits;
-import io.leme.gateway.keys.space.SpaceContext;
-import io.leme.gateway.keys.store.KeyCalls;
-import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
-import io.leme.machinery.meta.User;
-import io.leme.machinery.workqueue.WorkGate;
 import io.leme.testbed.load.Loads;
+import io.leme.wire.rpc.KVGrpc;
+import io.leme.wire.rpc.PutRequest;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.Random;
-import java.util.Set;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 
-/// Measures the gateway's work for one put of a key, without its filters: decoding, the quota, the
-/// guarded transaction, a call of an [EchoStore], and counting its event. Several threads share it.
+/// Measures the gateway's work for one put of a key, up to the call of its member.
 public class KeyBenchmark extends Microbenchmark {
-    private static final int WATCHERS = 100;
     private static final int BURST = 64;
-    private static final Set<String> WATCHED_KINDS = Set.of("Namespace", "ResourceQuota");
+    private static final String PUT = "/etcdserverpb.KV/Put";
+    private static final CallHead HEAD =
+            new CallHead(List.of(new HttpField("token", "t")), List.of());
 
     @Param({"256", "3000"})
     private int valueBytes = 256;
 
-    private final AtomicLong nanos = new AtomicLong();
-    private final Semaphore delivered = new Semaphore(0);
-    private Handler keys = _ -> Reply.text(Reply.OK, "");
+    private KeyApi.@Nullable Port keys;
+    private KVGrpc.@Nullable KVFutureStub client;
     private byte[] value = {};
+    private PutRequest put = PutRequest.getDefaultInstance();
     private byte[] message = {};
-    private boolean watched;
 
     @Setup
-    public void open() throws IOException, InterruptedException {
-        var parts = new GatewayParts(WATCHED_KINDS, closer);
-        var store = EchoStore.start(closer);
-        var calls = new KeyCalls(store, true, WorkGate.NONE, parts.memory);
-        // The clock runs fast enough for the limit of written bytes.
-        var context =
-                new SpaceContext(
-                        calls,
-                        new GrpcSpaceWatches(store),
-                        "/registry",
-                        () -> parts.catalog,
-                        new KeyLimits(),
-                        () -> 0,
-                        () -> nanos.addAndGet(1_000_000),
-                        new Random(1));
-        var chains =
-                new KeyFilters.Chains(
-                        _ -> new AuthenticationResult.Known(User.GATEWAY),
-                        each -> each,
-                        each -> each,
-                        each -> each);
-        keys =
-                closer.add(new KeyApi(context, false, _ -> {}))
-                        .before(
-                                keys,
-                                chains,
-                                new Gateways("", List::of, () -> ""),
-                                () -> true,
-                                Optional.empty(),
-                                each -> each)
-                        .handler();
+    public void open() throws IOException, InterruptedException, ExecutionException {
+        var gateway = new KeyFixture(closer);
+        keys = gateway.keys;
         value = new byte[valueBytes];
         Arrays.fill(value, (byte) 'v');
-        byte[] put =
-                Loads.putRequest(ByteString.copyFromUtf8("bench/1"), ByteString.copyFrom(value))
-                        .toByteArray();
+        put = Loads.putRequest(ByteString.copyFromUtf8("bench/1"), ByteString.copyFrom(value));
+        int bytes = put.getSerializedSize();
         message =
-                Unpooled.buffer(5 + put.length)
+                Unpooled.buffer(5 + bytes)
                         .writeByte(0)
-                        .writeInt(put.length)
-                        .writeBytes(put)
+                        .writeInt(bytes)
+                        .writeBytes(put.toByteArray())
                         .array();
+        ManagedChannel channel =
+                NettyChannelBuilder.forAddress("127.0.0.1", gateway.port)
+                        .sslContext(
+                                GrpcSslContexts.forClient().trustManager(gateway.authority).build())
+                        .directExecutor()
+                        .build();
+        closer.add("client", channel::shutdownNow);
+        client = KVGrpc.newFutureStub(channel);
+        // The caller becomes known in the background.
+        do {
+            throughPort();
+        } while (gateway.keys.calls().open(PUT, () -> HEAD) == null);
     }
 
+    /// Decoding, the kept decision, a seat, metrics, the translation and the response.
     @Benchmark
-    public Reply grpcPut() {
-        return send("POST", "/etcdserverpb.KV/Put", message);
+    public byte[] grpcPut() {
+        LoopCalls.Work work =
+                Objects.requireNonNull(Objects.requireNonNull(keys).calls().open(PUT, () -> HEAD));
+        var call = new LocalCall(new CompletableFuture<>());
+        work.start(message, call);
+        byte[] response = call.response().join();
+        work.end();
+        return response;
     }
 
-    @Benchmark
-    public Reply restPut() {
-        return send("PUT", "/kv/default/bench/1", value);
-    }
-
-    /// As [#restPut], until the event has reached 100 watchers of REST.
+    /// As [#grpcPut], with TLS and HTTP/2, and a client that runs beside the port.
     @Benchmark
     @OperationsPerInvocation(BURST)
-    public void fanOut() throws InterruptedException {
-        for (int i = 0; !watched && i < WATCHERS; i++) {
-            Reply.Source source =
-                    ((Reply.Stream) send("GET", "/kv/default/?watch=1", value)).source();
-            closer.add(source::stop);
-            Thread.startVirtualThread(
-                    new FutureTask<>(() -> {
-                        source.writeTo(events -> {
-                            delivered.release(events.size());
-                            return true;
-                        });
-                        return true;
-                    }));
-        }
-        watched = true;
+    public void throughPort() throws InterruptedException, ExecutionException {
+        List<Future<?>> puts = new ArrayList<>(BURST);
         for (int i = 0; i < BURST; i++) {
-            var _ = restPut();
+            puts.add(Objects.requireNonNull(client).put(put));
         }
-        delivered.acquire(BURST * WATCHERS);
+        for (Future<?> each : puts) {
+            each.get();
+        }
     }
 
-    private Reply send(String method, String target, byte[] body) {
-        return keys.handle(
-                GatewayParts.exchange(
-                        method,
-                        target,
-                        Query.EMPTY,
-                        "content-type",
-                        GrpcProtocol.CONTENT_TYPE,
-                        body));
+    /// All filters, and the call of the member on the request's thread.
+    @Benchmark
+    public Reply restPut() {
+        return Objects.requireNonNull(keys)
+                .handler()
+                .handle(
+                        GatewayParts.exchange(
+                                "PUT",
+                                "/kv/default/bench/1",
+                                Query.EMPTY,
+                                "content-type",
+                                "text/plain",
+                                value));
+    }
+
+    /// A call without a connection.
+    private record LocalCall(CompletableFuture<byte[]> response) implements LoopCalls.Call {
+        @Override
+        public boolean tryCharge(String user, long bytes) {
+            return true;
+        }
+
+        @Override
+        public boolean isLate() {
+            return false;
+        }
+
+        @Override
+        public void execute(Runnable task) {
+            task.run();
+        }
+
+        @Override
+        public void respond(byte[] frame) {
+            response.complete(frame);
+        }
+
+        @Override
+        public void refuse(List<HttpField> fields) {
+            response.completeExceptionally(new IllegalStateException("refused: " + fields));
+        }
+
+        @Override
+        public void passOn() {
+            response.completeExceptionally(new IllegalStateException("the call needs a thread"));
+        }
     }
 }

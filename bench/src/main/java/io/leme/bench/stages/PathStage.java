@@ -24,7 +24,8 @@ public enum PathStage {
     PATCH(PodWriteBenchmark.class, "patch", "does both for a patch instead"),
     ENCODE(PodWriteBenchmark.class, "encode", "encodes the pod for storage"),
     KEY_PUT(KeyBenchmark.class, "grpcPut", "forwards the put of a key instead"),
-    KEY_REST_PUT(KeyBenchmark.class, "restPut", "does that for REST"),
+    KEY_PORT(KeyBenchmark.class, "throughPort", "does that with TLS and HTTP/2"),
+    KEY_REST_PUT(KeyBenchmark.class, "restPut", "does that for REST, with all filters"),
     PARSE(RequestParseBenchmark.class, "parse", "parses and checks the put"),
     ENVELOPE(EnvelopeCodecBenchmark.class, "encode", "encodes it for the log"),
     LOG(LogWriteBenchmark.class, "write", "writes and syncs the entry"),
@@ -33,8 +34,7 @@ public enum PathStage {
     MATCH(WatchMatchBenchmark.class, "change", "encodes for 1 of 100,000 watchers"),
     FAN_OUT(WatchFanOutBenchmark.class, "change", "encodes for 100 watchers instead"),
     CACHE(WatchCacheBenchmark.class, "receive", "updates the watch cache"),
-    DELIVER(WatchDeliveryBenchmark.class, "deliver", "encodes the event for a client"),
-    KEY_FAN_OUT(KeyBenchmark.class, "fanOut", "puts a key for 100 watchers instead");
+    DELIVER(WatchDeliveryBenchmark.class, "deliver", "encodes the event for a client");
 
     private static final String VALUE_BYTES = "3000";
     private static final int SWEPT_VERSIONS = 10_000;
@@ -57,7 +57,7 @@ public enum PathStage {
                         .param("valueBytes", VALUE_BYTES);
         return switch (this) {
             case DECODE, UPDATE, PATCH, ENCODE, PARSE, CACHE, DELIVER -> options;
-            case KEY_PUT, KEY_REST_PUT, KEY_FAN_OUT -> options;
+            case KEY_PUT, KEY_PORT, KEY_REST_PUT -> options;
             case ENVELOPE -> options.operationsPerInvocation(1);
             case LOG -> options.param("entryBytes", VALUE_BYTES).param("zeros", "OF_SMALL");
             case APPLY -> options.operationsPerInvocation(1).param("stamping", "TIME_AND_AUTHOR");

@@ -2,7 +2,9 @@ package io.leme.bench.micro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.leme.wire.rpc.PutResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +24,24 @@ final class GatewayBenchmarksTest {
             assertThat(writes.patch().toString()).contains("probe 100000000501");
         } finally {
             writes.close();
+        }
+    }
+
+    @Test
+    void eachPutOfAKeyReachesTheMember() throws Exception {
+        var keys = new KeyBenchmark();
+        keys.open();
+        try {
+            byte[] frame = keys.grpcPut();
+
+            assertThat(
+                            PutResponse.parseFrom(Arrays.copyOfRange(frame, 5, frame.length))
+                                    .getHeader()
+                                    .getRevision())
+                    .isPositive();
+            assertThat(keys.restPut().code()).isEqualTo(200);
+        } finally {
+            keys.close();
         }
     }
 

@@ -1,0 +1,154 @@
+package io.leme.bench.micro;
+
+import io.leme.common.lifecycle.Closer;
+import io.leme.common.tls.Identity;
+import io.leme.gateway.audit.AuditTrail;
+import io.leme.gateway.authn.AuthenticationResult;
+import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
+import io.leme.gateway.config.BrowserSettings;
+import io.leme.gateway.config.ConnectionSettings;
+import io.leme.gateway.config.RequestLimits;
+import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.ShutdownSettings;
+import io.leme.gateway.flow.FlowControl;
+import io.leme.gateway.http.Reply;
+import io.leme.gateway.http.engine.ArmeriaServer;
+import io.leme.gateway.http.engine.KeyServing;
+import io.leme.gateway.http.engine.TlsSettings;
+import io.leme.gateway.http.filter.HandlerChain;
+import io.leme.gateway.http.filter.KeptDecisions;
+import io.leme.gateway.http.filter.RequestDeadlineFilter;
+import io.leme.gateway.http.filter.RuleFreshness;
+import io.leme.gateway.keys.KeyApi;
+import io.leme.gateway.keys.grpc.Gateways;
+import io.leme.gateway.keys.space.KeyFilters;
+import io.leme.gateway.keys.space.KeyLimits;
+import io.leme.gateway.keys.space.SpaceContext;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
+import io.leme.gateway.telemetry.RequestMetrics;
+import io.leme.machinery.codec.ProtobufWriter;
+import io.leme.machinery.meta.User;
+import io.leme.machinery.meta.release.Features;
+import io.leme.machinery.pki.CertificateProfile;
+import io.leme.machinery.pki.PkiDirectory;
+import io.leme.machinery.workqueue.WorkGate;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
+
+/// The gateway's port, filters and key spaces, on an [EchoStore]. Every caller is one user, who may
+/// do everything.
+final class KeyFixture {
+    final KeyApi.Port keys;
+    final int port;
+    final File authority;
+
+    KeyFixture(Closer closer) throws IOException, InterruptedException {
+        var parts = new GatewayParts(Set.of("Namespace"), closer);
+        var store = EchoStore.start(closer);
+        var context =
+                new SpaceContext(
+                        new KeyCalls(store, true, WorkGate.NONE, parts.memory),
+                        new GrpcSpaceWatches(store),
+                        "/registry",
+                        () -> parts.catalog,
+                        new KeyLimits(),
+                        () -> 0,
+                        System::nanoTime,
+                        new Random(1));
+        var metrics = new RequestMetrics(System::nanoTime);
+        RequestLimits limits = RequestLimits.STANDARD;
+        var user = User.authenticated("bench", "", List.of());
+        var access =
+                new HandlerChain.Parts(
+                        _ -> new AuthenticationResult.Known(user),
+                        PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
+                        closer.add(
+                                new RuleFreshness(
+                                        () -> true,
+                                        Duration.ZERO,
+                                        System::nanoTime,
+                                        System.nanoTime())),
+                        new FlowControl(
+                                limits.seats(),
+                                limits.seatWait(),
+                                parts.memory.totalBytes(),
+                                metrics.flows()),
+                        AuditTrail.NONE,
+                        closer.add(new RequestDeadlineFilter(limits, System::nanoTime)),
+                        InstantSource.system());
+        var writer = new ProtobufWriter(parts.schemas.builtIn());
+        var chains =
+                new KeyFilters.Chains(
+                        access.authenticator(),
+                        each ->
+                                HandlerChain.around(
+                                        each,
+                                        access,
+                                        metrics,
+                                        writer,
+                                        Features.STANDARD,
+                                        Optional.empty()),
+                        each -> HandlerChain.authenticated(each, access, writer),
+                        each -> HandlerChain.recheck(each, access, Features.STANDARD));
+        keys =
+                closer.add(new KeyApi(context, false, _ -> {}))
+                        .before(
+                                _ -> Reply.text(Reply.OK, ""),
+                                chains,
+                                new Gateways("", List::of, () -> ""),
+                                () -> true,
+                                Optional.of(
+                                        new KeptDecisions(
+                                                access,
+                                                Features.STANDARD,
+                                                metrics,
+                                                () -> 0,
+                                                System::nanoTime)),
+                                each -> each);
+        PkiDirectory pki =
+                PkiDirectory.open(
+                        Microbenchmark.directory(closer),
+                        InstantSource.system(),
+                        new SecureRandom());
+        authority = pki.authorityCertificate().toFile();
+        Identity identity =
+                pki.issue(
+                        CertificateProfile.server("bench", List.of("127.0.0.1")),
+                        Duration.ofDays(1));
+        var server =
+                ArmeriaServer.start(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        new TlsSettings(identity.chain(), identity.key(), List.of(), Map.of()),
+                        new ServingSettings(
+                                ConnectionSettings.STANDARD,
+                                limits,
+                                ShutdownSettings.AT_ONCE,
+                                BrowserSettings.NONE,
+                                Optional.empty(),
+                                OptionalInt.empty(),
+                                Duration.ZERO,
+                                false),
+                        keys.handler(),
+                        parts.memory,
+                        new KeyServing(
+                                KeyApi::isFor,
+                                new CountDownLatch(0),
+                                new AtomicReference<>(keys.calls()),
+                                System::nanoTime));
+        port = closer.add(server).address().getPort();
+    }
+}
