@@ -37,6 +37,9 @@ public final class MessageStream {
     /// a system call.
     private static final int SHARED_FLUSH_BYTES = 16 * 1024;
 
+    /// A stream that [yields][#yieldMemory] may always have this much unwritten.
+    private static final int SMALL_BACKLOG_BYTES = 8 * 1024;
+
     /// Large messages take buffers of this size, because a pool may have room but no larger gap.
     private static final int PIECE_BYTES = 1 << 20;
 
@@ -50,6 +53,7 @@ public final class MessageStream {
     private volatile Runnable failureHandler = () -> {};
     private volatile int readyThreshold = Integer.MAX_VALUE;
     private volatile boolean readyHandlerDue;
+    private volatile boolean yields;
 
     /// The buffer that the event loop is filling.
     private @Nullable ByteBuf batch;
@@ -87,6 +91,12 @@ public final class MessageStream {
         failureHandler = onFailure;
     }
 
+    /// Lets the stream fail while responses take all their memory, also for a message that would
+    /// count as small. Thousands of such streams then leave the reserve to the other calls.
+    public void yieldMemory() {
+        yields = true;
+    }
+
     /// False while more bytes wait to be written than the client should have to read. `unsent` is
     /// the number of bytes that the caller still holds.
     ///
@@ -121,6 +131,9 @@ public final class MessageStream {
     // After any failure, the client must not get later messages.
     @SuppressWarnings("IllegalCatch")
     private boolean tryWrite(int bytes, Runnable writer) {
+        if (yields && unwrittenBytes.get() > SMALL_BACKLOG_BYTES && memory.isAtLimit()) {
+            return false;
+        }
         try {
             if (!memory.admit(bytes, () -> batch = allocate(bytes)) || batch == null) {
                 return false;

@@ -112,6 +112,11 @@ public final class ResponseMemory {
         return isFullFor(0);
     }
 
+    /// Whether only the reserve is left.
+    public boolean isAtLimit() {
+        return exceeds.test(limitBytes);
+    }
+
     private boolean isFullFor(long heldBytes) {
         long extra = Math.min(reserveBytes - heldBytes / 2, unreadBytes.get() - heldBytes);
         return exceeds.test(limitBytes + Math.max(0, extra));

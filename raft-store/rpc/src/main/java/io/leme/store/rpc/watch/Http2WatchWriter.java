@@ -10,13 +10,22 @@ import java.util.List;
 
 /// Sends the watch messages of one round together, directly into the HTTP/2 stream of the call.
 final class Http2WatchWriter implements WatchWriter {
+    /// A gateway has thousands of streams on one connection, and a queue for each.
+    private static final int RELAYED_READY_BYTES = 32 * 1024;
+
     private final ServerCall<?, ?> call;
+    private final boolean relayed;
     private final MessageStream stream;
     private final WatchResponseMarshaller frames;
     private List<WatchMessage> unsent = new ArrayList<>();
     private int unsentBytes;
 
-    Http2WatchWriter(ServerCall<?, ?> call, MessageStream stream, WatchResponseMarshaller frames) {
+    Http2WatchWriter(
+            ServerCall<?, ?> call,
+            MessageStream stream,
+            WatchResponseMarshaller frames,
+            boolean relayed) {
+        this.relayed = relayed;
         this.call = call;
         this.stream = stream;
         this.frames = frames;
@@ -26,7 +35,10 @@ final class Http2WatchWriter implements WatchWriter {
     /// loop is given later.
     @Override
     public void start(Metadata headers, Runnable ready, Runnable broken) {
-        stream.setReadyThreshold(READY_BYTES, ready);
+        if (relayed) {
+            stream.yieldMemory();
+        }
+        stream.setReadyThreshold(relayed ? RELAYED_READY_BYTES : READY_BYTES, ready);
         stream.setFailureHandler(broken);
         call.sendHeaders(headers);
     }

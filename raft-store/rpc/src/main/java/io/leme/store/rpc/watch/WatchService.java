@@ -87,7 +87,8 @@ public final class WatchService implements BindableService {
         WatchResponseMarshaller own = relayed.map(RelayedSpace::frames).orElse(frames);
         WatchWriter writer =
                 MessageStreamInterceptor.current()
-                        .<WatchWriter>map(stream -> new Http2WatchWriter(call, stream, own))
+                        .<WatchWriter>map(stream ->
+                                new Http2WatchWriter(call, stream, own, relayed.isPresent()))
                         .orElseGet(() ->
                                 new GrpcWatchWriter(
                                         call, own, relayed.isEmpty(), memory, timer.timers()));

@@ -91,6 +91,18 @@ class MessageStreamTest {
     }
 
     @Test
+    void aStreamThatYieldsEndsAtASmallBacklogWithoutMemory() {
+        stream.yieldMemory();
+        stream.send(6, () -> stream.message(1).writeByte(7));
+        channel.runPendingTasks();
+
+        stream.send(BytePool.SMALL_BYTES / 4, () -> told.add("encoded"));
+        channel.runPendingTasks();
+
+        assertThat(told).containsExactly("1 messages of 1", "broken");
+    }
+
+    @Test
     void aLargeMessageNeedsNoLargeBuffer() {
         byte[] message = new byte[3 << 20];
         new Random(1).nextBytes(message);
