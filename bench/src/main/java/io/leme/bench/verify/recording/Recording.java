@@ -42,6 +42,9 @@ import java.util.stream.Stream;
 public final class Recording {
     private static final Duration QUIET = Duration.ofMillis(400);
 
+    /// A gateway that lags asks the store several times before the first event of a watch.
+    private static final Duration LONGEST_START = Duration.ofSeconds(6);
+
     private final RoundContext round;
     private final String namespace;
     private final Supplier<List<GrpcEndpoint>> servers;
@@ -50,6 +53,9 @@ public final class Recording {
     private final Deque<Timed> observations = new ConcurrentLinkedDeque<>();
     private final AtomicLong seenRevision = new AtomicLong();
     private volatile long recordedRevision;
+
+    /// How long the watcher waits for each response until its first event.
+    private Duration patience = QUIET;
 
     private record Timed(long nanos, Record observation) {}
 
@@ -95,12 +101,13 @@ public final class Recording {
     }
 
     private void follow(GrpcEndpoint server) throws InterruptedException {
+        long from = recordedRevision;
         try (var stream = new MemberWatchStream(server, _ -> {})) {
             var all = KeySpan.ALL.watch().setStartRevision(recordedRevision + 1);
             stream.create(all.build(), QUIET);
-            for (var next = stream.receive(QUIET);
+            for (var next = stream.receive(patience);
                     next.isPresent() && !watcher.isStopped() && servers.get().contains(server);
-                    next = stream.receive(QUIET)) {
+                    next = stream.receive(recordedRevision == from ? patience : QUIET)) {
                 // Clients compact only what is recorded.
                 if (!addCommits(next.get()) || next.get().getCompactRevision() > 0) {
                     String text = "after revision %d, a watch of all keys at %s got {%s}";
@@ -108,6 +115,11 @@ public final class Recording {
                             Guarantee.WATCHES, text, recordedRevision, server, next.get());
                     watcher.interrupt();
                 }
+            }
+            if (recordedRevision > from) {
+                patience = QUIET;
+            } else if (isOfNamespace() && patience.compareTo(LONGEST_START) < 0) {
+                patience = patience.multipliedBy(2);
             }
         } catch (StatusException ended) {
             Thread.sleep(QUIET.dividedBy(10));
