@@ -33,10 +33,14 @@ final class ArchivedManifest {
     private static final String KEY_FLAG = "--archive-key-file";
     private static final Duration ROUND = Duration.ofMillis(500);
 
+    /// Until a new leader's machine notices its role, the manifest of the last one stays.
+    private static final int LEADER_CHECK_ROUNDS = 4;
+
     private final UpDataDirectory data;
     private final BackupFile backup;
     private final LemeClient client;
     private final List<File> sources = new ArrayList<>();
+    private boolean leads;
     private List<Object> writtenStamps = List.of();
     private byte[] written = {};
     private long writtenInTerm;
@@ -48,7 +52,7 @@ final class ArchivedManifest {
     }
 
     /// Makes keys and settings available to `leme backup`, and to an encrypted archive.
-    static void publish(UpSettings settings, LemeClient client, Closer closer) throws IOException {
+    static void publish(UpSettings settings, ClusterStore store, Closer closer) throws IOException {
         if (settings.inMemory()) {
             return;
         }
@@ -63,11 +67,12 @@ final class ArchivedManifest {
         }
         Path root = settings.data().root();
         var backup = new BackupFile(ArchiveKeys.read(root.resolve(keyFile)));
-        var task = new ArchivedManifest(settings.data(), backup, client);
+        var task = new ArchivedManifest(settings.data(), backup, store.client());
         task.sources.add(settings.data().keys().toFile());
         task.sources.add(settings.data().cluster().toFile());
         flags.files().values().forEach(file -> task.sources.add(root.resolve(file).toFile()));
-        closer.add(ClusterStore.poll("archived-manifest", ROUND, task::round));
+        var rounds = store.watch().whenDue(LEADER_CHECK_ROUNDS, task::stampsOfLeader, task::round);
+        closer.add(ClusterStore.repeat("archived-manifest", ROUND, rounds));
     }
 
     /// @param values of the keys in a state of the archive
@@ -97,18 +102,20 @@ final class ArchivedManifest {
         }
     }
 
-    private void round() throws IOException {
+    private List<Object> stampsOfLeader() {
+        return leads ? sources.stream().flatMap(ArchivedManifest::stamps).toList() : List.of();
+    }
+
+    private boolean round() throws IOException {
         // With `--members`, all members have this one machine.
         List<Endpoint> members = client.maintenance().endpoints();
         MemberStatus status =
                 members.size() == 1 ? client.maintenance().status(members.getFirst()) : null;
-        if (status != null && !status.isLeader()) {
-            return;
-        }
+        leads = status == null || status.isLeader();
         long term = status == null ? 0 : status.raft().term();
-        List<Object> stamps = sources.stream().flatMap(ArchivedManifest::stamps).toList();
-        if (term == writtenInTerm && stamps.equals(writtenStamps)) {
-            return;
+        List<Object> stamps = stampsOfLeader();
+        if (!leads || (term == writtenInTerm && stamps.equals(writtenStamps))) {
+            return true;
         }
         byte[] manifest = BackupManifest.of(data).json();
         if (term != writtenInTerm || !Arrays.equals(manifest, written)) {
@@ -118,5 +125,6 @@ final class ArchivedManifest {
             writtenInTerm = term;
         }
         writtenStamps = stamps;
+        return true;
     }
 }

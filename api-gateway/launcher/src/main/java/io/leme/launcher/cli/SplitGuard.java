@@ -15,6 +15,7 @@ import io.leme.launcher.flag.UpDataDirectory;
 import io.leme.launcher.flag.UpSettings;
 import io.leme.launcher.machine.BackupManifest;
 import io.leme.launcher.machine.ClusterStore;
+import io.leme.launcher.machine.ClusterWatch;
 import io.leme.launcher.machine.PeerPorts;
 import io.leme.launcher.machine.RoundBackoff;
 import io.leme.store.config.MemberDirectory;
@@ -47,6 +48,7 @@ final class SplitGuard {
     private static final String SUCCESSOR = "leme/cluster/successor";
     private static final Duration ROUND = Duration.ofSeconds(2);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final int RESYNC_ROUNDS = 30;
     private static final int MAX_ROUNDS_BESIDE_RIVAL = 10;
 
     private final UpSettings settings;
@@ -138,7 +140,20 @@ final class SplitGuard {
         if (successor.isPresent()) {
             throw new StartupException(yieldTo(successor.get()));
         }
-        closer.add(ClusterStore.poll("split-guard", ROUND, () -> round(store).ifPresent(stop)));
+        ClusterWatch.Round round =
+                () -> {
+                    round(store).ifPresent(stop);
+                    return isSettled(store);
+                };
+        var task = store.watch().whenDue(RESYNC_ROUNDS, round);
+        closer.add(ClusterStore.repeat("split-guard", ROUND, task));
+    }
+
+    /// Whether the record is shared, and no address is known at which a rival could appear.
+    private boolean isSettled(ClusterStore store) throws IOException {
+        return own.formerUrls().isEmpty()
+                && own.epochMillis() <= record(store, /* serializable= */ true).epochMillis()
+                && store.text(SUCCESSOR, /* serializable= */ true).isEmpty();
     }
 
     /// The first start of a new history puts its record into the store, and later machines copy it.

@@ -103,11 +103,12 @@ public record UpCommand(
             UpKeys generated = keys(settings, peers, closer);
             var guard = new SplitGuard(settings);
             UpStore store = UpStore.start(settings, peers, progress, closer);
-            watch(store, guard, systemd, closer);
+            var records = new ClusterStore(store.client());
+            watch(store, records, guard, systemd, closer);
             if (peers.isEmpty()) {
                 UpWorkers.requireObjects(settings.data(), store);
             }
-            MachineContext machine = context(flags, guard, generated, store);
+            MachineContext machine = context(flags, guard, generated, records);
             if (new ClusterCatchUp(machine, newKeys, progress::stage).run()
                     == ClusterCatchUp.Outcome.START_AGAIN) {
                 closer.close();
@@ -128,7 +129,7 @@ public record UpCommand(
                     new UpEndpoints(String.join(",", store.urls()), settings.localUrl(port));
             owner.accept(closer, settings.gateway().serving().shutdown().longest());
             Optional<JoinCredentials> join = serveAny(gateway, settings, store, progress, closer);
-            ArchivedManifest.publish(settings, store.client(), closer);
+            ArchivedManifest.publish(settings, records, closer);
             generated.publish(endpoints);
             out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
@@ -155,14 +156,14 @@ public record UpCommand(
     }
 
     private static MachineContext context(
-            StartFlags flags, SplitGuard guard, UpKeys generated, UpStore store) {
+            StartFlags flags, SplitGuard guard, UpKeys generated, ClusterStore records) {
         return new MachineContext(
                 flags,
                 guard.isRehearsal(),
                 flags.settings().gateway().port(),
                 generated,
                 new SettingsTrial(),
-                new ClusterStore(store.client()),
+                records,
                 Optional::empty,
                 Clock.systemUTC(),
                 new SecureRandom());
@@ -196,7 +197,12 @@ public record UpCommand(
     }
 
     /// Stops the machine when another cluster has taken its place, or its member is removed.
-    private void watch(UpStore store, SplitGuard guard, SystemdNotifier systemd, Closer closer)
+    private void watch(
+            UpStore store,
+            ClusterStore records,
+            SplitGuard guard,
+            SystemdNotifier systemd,
+            Closer closer)
             throws IOException {
         Consumer<String> end =
                 reason ->
@@ -205,7 +211,7 @@ public record UpCommand(
                                     progressTo.println("leme up: " + reason);
                                     stop.accept(closer);
                                 });
-        guard.watch(new ClusterStore(store.client()), closer, end);
+        guard.watch(records, closer, end);
         store.embedded()
                 .ifPresent(member -> {
                     systemd.watch(member::stall);

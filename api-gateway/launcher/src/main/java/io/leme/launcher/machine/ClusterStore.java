@@ -27,19 +27,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Reads and writes the records that the machines keep in the store, as JSON. All parts of a
-/// machine share one client, which may write.
-public record ClusterStore(LemeClient client) {
+/// machine share one client, which may write, and one watch.
+public record ClusterStore(LemeClient client, ClusterWatch watch) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStore.class);
     private static final int MAX_CONFLICTS = 100;
 
     /// Bounds a page of objects to about 32 MB.
     private static final int PAGE_KEYS = 32;
 
+    public ClusterStore(LemeClient client) {
+        this(client, new ClusterWatch(client.watches()));
+    }
+
     /// @param revision of its last change; 0 if the key does not exist
     record Versioned<T>(T value, long revision) {}
 
     /// Reads the current value when it is needed.
-    interface Source<T> {
+    public interface Source<T> {
         T read() throws IOException;
     }
 
@@ -50,7 +54,7 @@ public record ClusterStore(LemeClient client) {
 
     /// Repeats a round that uses the store. Each kind of round has a thread, because one that waits
     /// for a quorum or for a silent address must not delay the others, which have deadlines.
-    public static PeriodicTask poll(String name, Duration pause, PeriodicTask.Task round) {
+    public static PeriodicTask repeat(String name, Duration pause, PeriodicTask.Task round) {
         return PeriodicTask.start(name, pause, () -> attempt(name, round));
     }
 

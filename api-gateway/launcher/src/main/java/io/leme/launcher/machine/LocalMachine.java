@@ -30,6 +30,9 @@ final class LocalMachine implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LocalMachine.class);
     private static final Duration ROUND = Duration.ofSeconds(1);
 
+    /// Mends what no input shows, such as a file of the data directory that was deleted.
+    private static final int RESYNC_ROUNDS = 60;
+
     /// Rounds to wait before reporting new keys, because the servers have to reload them first.
     private static final int RELOAD_ROUNDS = 5;
 
@@ -64,7 +67,8 @@ final class LocalMachine implements AutoCloseable {
         this.encryption = new SharedEncryption(context);
         this.rotation = new KeyRotation(context, this);
         this.report = new Report(context.gatewayUrl(), keys.generation(), digests());
-        this.rounds = ClusterStore.poll("cluster", ROUND, this::round);
+        var task = store.watch().whenDue(RESYNC_ROUNDS, this::inputs, this::round);
+        this.rounds = ClusterStore.repeat("cluster", ROUND, task);
     }
 
     ClusterKeys keys() {
@@ -176,7 +180,16 @@ final class LocalMachine implements AutoCloseable {
         return record.find(this::isSelf).map(Machine::offer).orElse(Offer.NONE);
     }
 
-    private void round() throws IOException {
+    /// What a round depends on beside the cluster's keys. Reading it needs no quorum.
+    private synchronized List<?> inputs() throws IOException {
+        return List.of(
+                store.client().maintenance().members(/* linearizable= */ false),
+                digests(),
+                settings.lastOnDisk(),
+                context.encryption().get().map(each -> each.configuration().hash()));
+    }
+
+    private boolean round() throws IOException {
         roundsToReload = Math.max(0, roundsToReload - 1);
         long used = roundsToReload == 0 ? keys.generation() : report.keyGeneration();
         report = new Report(context.gatewayUrl(), used, digests());
@@ -193,6 +206,15 @@ final class LocalMachine implements AutoCloseable {
             savedMembers = members;
         }
         follow(known);
+        return report.keyGeneration() == keys.generation() && isSettled();
+    }
+
+    /// Refused settings are tried again. While machines differ in their keys, it matters which of
+    /// them run, and no key of the store shows that.
+    private synchronized boolean isSettled() {
+        return !settings.isRefused()
+                && facts.stream().noneMatch(each -> each.encryption().waits())
+                && facts.stream().map(each -> each.encryption().keys()).distinct().count() <= 1;
     }
 
     /// The digests that machines compare, under the names of release 0.5.

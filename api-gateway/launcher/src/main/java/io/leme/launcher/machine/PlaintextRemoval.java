@@ -60,7 +60,7 @@ final class PlaintextRemoval implements AutoCloseable {
         this.context = context;
         this.store = context.store();
         this.resources = resources;
-        this.rounds = ClusterStore.poll("plaintext", Duration.ofSeconds(1), () -> run(false));
+        this.rounds = ClusterStore.repeat("plaintext", Duration.ofSeconds(1), () -> run(false));
     }
 
     private Optional<LoadedKeys> loaded() {

@@ -42,6 +42,9 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
     private static final int MAX_SEEN_USERS = 50_000;
     private static final Duration MAX_ROUND = Duration.ofSeconds(1);
 
+    /// The most rounds from one read to the next, also without `--max-rule-age`.
+    private static final int MAX_PERIOD = 5;
+
     /// Short, so that a read that is lost with a leader can be repeated in time.
     private static final int READ_SECONDS = 3;
 
@@ -87,7 +90,10 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
             LOG.warn("The certificates of users are refused: {}", e.getMessage());
         }
         var pause = Duration.ofNanos(Math.min(MAX_ROUND.toNanos(), maxAgeNanos / 4));
-        this.rounds = ClusterStore.poll("revocations", pause, this::round);
+        // A quiet watch confirms nothing, so the list is also read four times within that age.
+        long period = maxAgeNanos / 4 / pause.toNanos();
+        var task = context.store().watch().whenDue(Math.min(period, MAX_PERIOD), this::round);
+        this.rounds = ClusterStore.repeat("revocations", pause, task);
     }
 
     static String serial(BigInteger number) {
@@ -219,10 +225,11 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
         return read;
     }
 
-    private void round() throws IOException {
+    /// @return false while it waits for the first certificate that could be revoked
+    private boolean round() throws IOException {
         rememberAuthorities();
         if (signers.isEmpty() && !trustsOtherAuthorities()) {
-            return;
+            return false;
         }
         String name = context.machine().name();
         String all = forAllAuthorities(name);
@@ -232,6 +239,7 @@ final class Revocations implements RevocationCheck.Source, AutoCloseable {
         } else if (!copy.list().equals(read.value()) && context.isWritable()) {
             var _ = update(list -> list);
         }
+        return true;
     }
 
     /// Whether other machines may wait for this gateway's confirmation, even if it is read-only.

@@ -226,6 +226,15 @@ final class SharedSettings {
         return Map.copyOf(loaded);
     }
 
+    /// The digests of the flags and files as [#loaded] has last found them, in force or not.
+    Map<String, String> lastOnDisk() {
+        return lastOnDisk;
+    }
+
+    boolean isRefused() {
+        return !refusal.isEmpty();
+    }
+
     MachineFacts.Settings facts() throws IOException {
         StartFlags start = context.start();
         Map<String, String> next = current().digests(data);
