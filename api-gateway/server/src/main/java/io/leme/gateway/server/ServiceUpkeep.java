@@ -46,6 +46,10 @@ final class ServiceUpkeep implements AutoCloseable {
     /// As in kube-apiserver.
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
+    /// kube-apiserver renews its lease of an hour every ten seconds. With that, the members of an
+    /// idle cluster would hardly ever slow their heartbeats.
+    private static final Duration IDENTITY_INTERVAL = Duration.ofMinutes(1);
+
     /// Of the identity lease of a gateway that no other machine reaches, so that it rarely writes.
     private static final Duration LOCAL_INTERVAL = Duration.ofMinutes(10);
 
@@ -182,7 +186,7 @@ final class ServiceUpkeep implements AutoCloseable {
                 new IdentityLease(builtIn.catalog(), hostName(), server.port(), server.wallClock());
         run(
                 "identity-lease",
-                server.address().isPresent() ? INTERVAL : LOCAL_INTERVAL,
+                server.address().isPresent() ? IDENTITY_INTERVAL : LOCAL_INTERVAL,
                 () -> identity.renew(server.keys().get(), server.url()));
         attempt(
                 "key-comparison",
