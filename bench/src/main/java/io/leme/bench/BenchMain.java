@@ -51,7 +51,7 @@ public final class BenchMain {
             case "bench put" -> new LoadCommands(line).put();
             case "bench range" -> new LoadCommands(line).range();
             case "bench watch" -> new LoadCommands(line).watch();
-            case "bench train" -> new StoreTraining(new LoadCommands(line)).run();
+            case "bench train" -> StoreTraining.of(new LoadCommands(line)).run();
             case "bench compare" -> new CompareCommand(line).run();
             case "bench keys" -> new KeyOperationsRun(line).run();
             case "bench cost" -> new CostCommand(line).run();

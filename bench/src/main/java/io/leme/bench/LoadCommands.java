@@ -1,6 +1,5 @@
 package io.leme.bench;
 
-import io.grpc.ClientInterceptor;
 import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.http.WatchStreams;
@@ -54,8 +53,8 @@ record LoadCommands(CommandLine line) implements BenchCommand {
                         .map(ca -> new Target.Tls(ca, line.path("--cert"), line.path("--key"))));
     }
 
-    Connections connect(ClientInterceptor... interceptors) {
-        return Connections.open(target(), line.number("--connections"), interceptors);
+    private Connections connect() {
+        return Connections.open(target(), line.number("--connections"));
     }
 
     KeyGenerator keyGenerator() {

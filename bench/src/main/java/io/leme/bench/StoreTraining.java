@@ -5,9 +5,13 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
+import io.leme.bench.gateway.KeyApplication;
+import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.CallOutcome;
+import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.http.WatchStreams;
 import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.FixedCountRun;
 import io.leme.testbed.load.GrpcLoad;
 import io.leme.testbed.load.KeyGenerator;
 import io.leme.testbed.load.Load;
@@ -17,12 +21,17 @@ import io.leme.testbed.load.Measurement;
 import io.leme.testbed.load.Pace;
 import io.leme.testbed.load.Phases;
 import io.leme.testbed.load.Polling;
+import io.leme.testbed.load.Target;
 import io.leme.wire.rpc.MaintenanceGrpc;
 import io.leme.wire.rpc.MoveLeaderRequest;
 import io.leme.wire.rpc.SnapshotRequest;
 import io.leme.wire.rpc.StatusRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -30,7 +39,15 @@ import java.util.stream.IntStream;
 /// The load under which the launcher records the AOT cache of the member at the first endpoint.
 /// That member is a follower for half of the requests and the leader for the other half. Their
 /// number is fixed, so that a busy machine records as much as an idle one.
-record StoreTraining(LoadCommands options) {
+///
+/// @param servers get the load: the members, or their gateways
+record StoreTraining(LoadCommands options, Target servers) {
+    /// The most requests of one kind and role through gateways, where each costs several times as
+    /// much. A method gets a profile after a few hundred calls.
+    private static final int MOST_THROUGH_GATEWAYS = 400;
+
+    private static final int IN_FLIGHT_THROUGH_GATEWAYS = 16;
+
     /// The updates of one role. Most are lone, because much code runs once for each log entry.
     private static final List<Updates> UPDATES =
             List.of(
@@ -66,24 +83,47 @@ record StoreTraining(LoadCommands options) {
         }
     }
 
+    static StoreTraining of(LoadCommands options) throws IOException, InterruptedException {
+        CommandLine line = options.line();
+        if (!line.isGiven("--gateways")) {
+            return new StoreTraining(options, options.target());
+        }
+        var administrator = ApiEndpoint.read(Path.of(line.text("--kubeconfig")));
+        var authority =
+                options.target()
+                        .tls()
+                        .map(tls ->
+                                new Target.Tls(
+                                        tls.trustedCa(), Optional.empty(), Optional.empty()));
+        var gateways = new Target(line.list("--gateways", URI::create), authority);
+        return new StoreTraining(options, KeyApplication.create(administrator, gateways));
+    }
+
     int run() throws InterruptedException {
-        try (Connections connections = options.connect(new Deadlines())) {
+        int count = options.line().number("--connections");
+        try (var connections = Connections.open(servers, count, new Deadlines());
+                var members = Connections.open(options.target(), 1)) {
             for (int leader : List.of(0, 1)) {
                 makeLeader(leader);
                 load(connections);
-                heavyJobs(connections);
+                if (!callsGateways()) {
+                    heavyJobs(connections);
+                }
                 // A write to a key with compacted history takes other branches, which the profile
                 // has to include.
-                connections.compact(connections.revision(TIMEOUT) * 3 / 4, TIMEOUT);
+                members.compact(members.revision(TIMEOUT) * 3 / 4, TIMEOUT);
             }
             // The first member may have led from the start, and has then not taken over yet.
             makeLeader(0);
-            connections
-                    .maintenance(TIMEOUT)
+            members.maintenance(TIMEOUT)
                     .snapshot(SnapshotRequest.getDefaultInstance())
                     .forEachRemaining(_ -> {});
         }
         return 0;
+    }
+
+    private boolean callsGateways() {
+        return !servers.equals(options.target());
     }
 
     /// Asks the members in turn to hand over to the one at an endpoint. Only the leader accepts.
@@ -117,7 +157,7 @@ record StoreTraining(LoadCommands options) {
 
     /// Runs long ranges and large puts, because code that is compiled without them would be
     /// deoptimized at the first such request.
-    private static void heavyJobs(Connections connections) throws InterruptedException {
+    private void heavyJobs(Connections connections) throws InterruptedException {
         var many = new KeyGenerator("/many/", 5_000, 500);
         var pace = new Pace.ClosedLoop(READS_IN_FLIGHT);
         Loads.putAll(connections, many);
@@ -139,7 +179,15 @@ record StoreTraining(LoadCommands options) {
                 prefix, BYTES_OF_VALUES / updates.valueBytes, updates.valueBytes);
     }
 
-    private static void run(Load load, Pace pace, int count) throws InterruptedException {
+    private void run(Load load, Pace pace, int count) throws InterruptedException {
+        if (callsGateways()) {
+            int slots = Math.min(pace.maxInFlight(), IN_FLIGHT_THROUGH_GATEWAYS);
+            FixedCountRun.Sender inTurn =
+                    (_, i, done) -> load.start((int) (i % load.connectionCount()), i, done);
+            new FixedCountRun(Math.min(count, MOST_THROUGH_GATEWAYS), slots, inTurn)
+                    .require("keys");
+            return;
+        }
         for (long done = 0; done < count; ) {
             Measurement step = new LoadDriver(load, pace, STEP).run();
             if (step.firstFailure().isPresent()) {

@@ -31,6 +31,12 @@ public final class BenchCommands {
             --prefix TEXT = bench/  Prefix of all keys.
             """;
 
+    private static final String TRAIN =
+            """
+            --gateways URLS  Gateways of the members, which get the load instead of them.
+            --kubeconfig FILE  An administrator of these gateways.
+            """;
+
     private static final String RANGE =
             """
             Reads the keys written by `leme bench put` with the same flags.
@@ -453,7 +459,7 @@ public final class BenchCommands {
                     bench("jmh [ARG...]", "Run the microbenchmarks", JMH),
                     bench("ceiling [-FLAG...]", "Run a no-op etcd server", CEILING),
                     bench("certificates DIR", "Create test certificates", CERTIFICATES),
-                    bench("train", "", LOAD),
+                    bench("train", "", LOAD + TRAIN),
                     bench("train-gateway", "", "--kubeconfig --against FILE  A server to fill."));
 
     private BenchCommands() {}

@@ -4,20 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.BenchLines;
 import io.leme.bench.ShortLivedJvm;
+import io.leme.machinery.pki.PemFiles;
 import io.leme.testbed.cluster.ApiServer;
 import io.leme.testbed.cluster.ExternalApiServer;
 import io.leme.testbed.cluster.LocalApiServer;
 import io.leme.testbed.cluster.ServerProgram;
 import io.leme.testbed.cluster.ServerSource;
 import io.leme.testbed.http.ApiCaller;
+import io.leme.testbed.http.ApiEndpoint;
 import io.leme.testbed.http.OutgoingRequest;
+import io.leme.testbed.http.WatchStreams;
+import io.leme.testbed.load.Connections;
+import io.leme.testbed.load.KeyGenerator;
+import io.leme.testbed.load.Loads;
+import io.leme.testbed.load.Target;
 import io.leme.testbed.report.Figure;
 import io.leme.testbed.report.ResultCollector;
 import io.leme.testbed.report.Results;
 import io.leme.testbed.report.Sample;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
@@ -62,9 +71,23 @@ class GatewayRunTest {
             assertThat(get(running, "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"))
                     .doesNotContain("widgets");
             GatewayTraining.run(running.endpoint(), 40);
+            useKeysAsAnApplication(running.endpoint());
             assertThat(running.liveHeapBytes()).isPositive();
         }
         assertThat(directory.resolve("servers")).as("data of ended servers").isEmptyDirectory();
+    }
+
+    private void useKeysAsAnApplication(ApiEndpoint administrator) throws Exception {
+        String pem = PemFiles.bundle(administrator.trust().authorities().orElseThrow());
+        Path authority = Files.writeString(directory.resolve("ca.crt"), pem);
+        var tls = new Target.Tls(authority, Optional.empty(), Optional.empty());
+        var gateway = new Target(List.of(administrator.url()), Optional.of(tls));
+        var keys = new KeyGenerator("key-", 3, 10);
+        try (var connections = Connections.open(KeyApplication.create(administrator, gateway), 1);
+                var watchers = WatchStreams.withPreviousValues(connections, keys, 1)) {
+            Loads.putAll(connections, keys);
+            watchers.take(keys.count());
+        }
     }
 
     private void measureEveryScenario(ServerSource server) throws Exception {

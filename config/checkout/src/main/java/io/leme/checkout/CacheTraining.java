@@ -2,6 +2,7 @@ package io.leme.checkout;
 
 import static io.leme.checkout.Checkout.say;
 import static java.util.concurrent.TimeUnit.MINUTES;
+import static java.util.stream.Collectors.joining;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -35,14 +36,26 @@ final class CacheTraining implements AutoCloseable {
     private static final String RECORD = " -XX:AOTCacheOutput=recorded.aot";
     private static final String QUICK = "-XX:TieredStopAtLevel=1";
 
+    /// Also for the servers that don't record, because TLS is slow with the quick compiler alone.
+    private static final String PROFILE = "@options";
+
     /// Each method waits for its compilation, so a busy machine records as much as an idle one.
     private static final String BLOCKING = " -XX:-BackgroundCompilation";
+
+    /// The election timeout is long because the member that records waits for its compiler. The
+    /// state is flushed often, so that the profile includes flushes. Otherwise a member's first
+    /// flush would deoptimize its write path.
+    private static final String MEMBER =
+            "--election-timeout 5000 --snapshot-count 1000 --snapshot-catchup-entries 500";
+
+    /// With an address, a machine takes others into its cluster. Its number follows.
+    private static final String OWN_ADDRESS = " --bind-address 127.0.0.1 --name m";
 
     private final Checkout checkout;
     private final Path script;
     private final String name;
     private final Path directory;
-    private final List<Integer> ports = freePorts(7);
+    private final List<Integer> ports = freePorts(9);
 
     private final List<Process> servers = new ArrayList<>();
     private final List<Process> clients = new ArrayList<>();
@@ -127,10 +140,9 @@ final class CacheTraining implements AutoCloseable {
             }
             say("the training of " + name + " ended early, so its first requests will be slower");
         }
-        servers.forEach(server -> server.toHandle().destroy());
-        for (Process server : servers) {
-            server.waitFor();
-        }
+        // Only the first records. The others stay, so that it can hand its leadership over at once.
+        servers.getFirst().toHandle().destroy();
+        servers.getFirst().waitFor();
         // The script then sees that the cache is stale if a jar has changed during the training.
         var recorded = directory.resolve("recorded.aot").toFile();
         return recorded.length() > 0 && recorded.setLastModified(begun);
@@ -139,22 +151,16 @@ final class CacheTraining implements AutoCloseable {
     /// Three members with TLS. The first records the cache, and also accepts clients without TLS.
     private boolean trainMembers() throws IOException, InterruptedException {
         runClient(QUICK, "bench certificates keys");
-        Files.copy(
-                checkout.path("config/launcher/member-training.options"),
-                directory.resolve("options"));
-        List<String> urls = ports.stream().map(port -> "https://127.0.0.1:" + port).toList();
+        copyProfileOptions();
+        List<String> urls = ports.stream().map(CacheTraining::url).toList();
         String plain = ",http://127.0.0.1:" + ports.get(6);
         String cluster = "m0=%s,m1=%s,m2=%s".formatted(urls.get(3), urls.get(4), urls.get(5));
         for (int i = 0; i < 3; i++) {
             String listen = urls.get(i) + (i == 0 ? plain : "");
             startServer(
-                    "@options" + (i == 0 ? BLOCKING + RECORD : ""),
-                    // The election timeout is long because the first waits for its compiler.
-                    // The state is flushed often, so that the profile includes flushes. Otherwise
-                    // a member's first flush would deoptimize its write path.
+                    PROFILE + (i == 0 ? BLOCKING + RECORD : ""),
                     """
-                    store --name m%1$d --data-dir data%1$d --election-timeout 5000
-                    --snapshot-count 1000 --snapshot-catchup-entries 500
+                    store --name m%1$d --data-dir data%1$d %6$s
                     --listen-client-urls %2$s --advertise-client-urls %3$s
                     --listen-peer-urls %4$s --initial-advertise-peer-urls %4$s
                     --initial-cluster %5$s
@@ -162,17 +168,33 @@ final class CacheTraining implements AutoCloseable {
                     --peer-cert-file keys/member.crt --peer-key-file keys/member.key
                     --peer-trusted-ca-file keys/ca.crt --peer-client-cert-auth
                     """
-                            .formatted(i, listen, urls.get(i), urls.get(i + 3), cluster));
+                            .formatted(i, listen, urls.get(i), urls.get(i + 3), cluster, MEMBER));
         }
         String endpoints = String.join(",", urls.subList(0, 3)) + plain;
         return awaitLine(0, "ready to serve client requests")
                 && runClient(QUICK, "bench train --cacert keys/ca.crt --endpoints " + endpoints);
     }
 
+    private void copyProfileOptions() throws IOException {
+        Files.copy(checkout.path("config/launcher/training.options"), directory.resolve("options"));
+    }
+
+    private static String url(int port) {
+        return "https://127.0.0.1:" + port;
+    }
+
+    /// The command that starts the machine with this number.
+    private String up(int machine) {
+        return "up --data-dir data%s --client-port %d --peer-port %d --secure-port %d"
+                .formatted(
+                        machine == 0 ? "" : machine,
+                        ports.get(3 * machine),
+                        ports.get(3 * machine + 1),
+                        ports.get(3 * machine + 2));
+    }
+
     private boolean trainGateway() throws IOException, InterruptedException {
-        String up =
-                "up --data-dir data --client-port %d --peer-port %d --secure-port %d"
-                        .formatted(ports.get(0), ports.get(1), ports.get(2));
+        String up = up(0);
         if (name.endsWith("-terminal")) {
             return trainTerminal(up);
         }
@@ -181,10 +203,36 @@ final class CacheTraining implements AutoCloseable {
             return awaitLine(0, "Leme is ready")
                     && runClient("", "bench workloads --kubeconfig data/kubeconfig");
         }
-        // It profiles and never optimizes, as trained.options expects.
-        startServer("-XX:TieredStopAtLevel=3" + BLOCKING + RECORD, up);
+        copyProfileOptions();
+        startServer(PROFILE + BLOCKING + RECORD, up + OWN_ADDRESS + 0 + " " + MEMBER);
         return awaitLine(0, "Leme is ready")
-                && runClient(QUICK, "bench train-gateway --kubeconfig data/kubeconfig");
+                && runClient(QUICK, "bench train-gateway --kubeconfig data/kubeconfig")
+                && trainMachines();
+    }
+
+    /// Two more machines join the one that records, and an application uses keys on all three.
+    private boolean trainMachines() throws IOException, InterruptedException {
+        for (int i = 1; i < 3; i++) {
+            if (!runClient("", "member invite --kubeconfig data/kubeconfig --token-file t" + i)) {
+                return false;
+            }
+            String join = " --join %s --token-file t%d".formatted(url(ports.get(2)), i);
+            startServer(PROFILE + " -Xmx400m", up(i) + OWN_ADDRESS + i + join);
+        }
+        // The gateway that records gets half of the requests.
+        String train =
+                """
+                bench train --kubeconfig data/kubeconfig --endpoints %s --gateways %s
+                --cacert data/pki/ca.crt --cert data/pki/gateway.crt --key data/pki/gateway.key
+                """
+                        .formatted(urls(0, 3, 6), urls(2, 5, 2, 8));
+        return awaitLine(1, "Leme is ready")
+                && awaitLine(2, "Leme is ready")
+                && runClient(QUICK, train);
+    }
+
+    private String urls(Integer... indexes) {
+        return Stream.of(indexes).map(index -> url(ports.get(index))).collect(joining(","));
     }
 
     /// The usual commands, on a store without TLS and on a gateway. Every start loads all classes
@@ -299,8 +347,11 @@ final class CacheTraining implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (Process process : Stream.concat(clients.stream(), servers.stream()).toList()) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().onExit().join();
+            // The id of one that has ended may belong to another process by now.
+            if (process.isAlive()) {
+                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                process.destroyForcibly().onExit().join();
+            }
         }
         Checkout.delete(directory);
     }
