@@ -96,9 +96,16 @@ final class WarmUp implements AutoCloseable {
         var flags = List.of("--workers=" + workers, "--bind-address=127.0.0.1", "--console=false");
         var cluster = ScratchCluster.start(UpSettings.commandLine(flags), schemas, closer);
         WarmUpClient admin = cluster.administrator();
-        return workers
-                ? new WarmUpRollouts(admin, cluster.client(WarmUpRollouts.KUBELET))::round
-                : new WarmUpPods(admin)::round;
+        if (workers) {
+            return new WarmUpRollouts(admin, cluster.client(WarmUpRollouts.KUBELET))::round;
+        }
+        var keys = new WarmUpKeys(cluster, admin, closer);
+        var pods = new WarmUpPods(admin);
+        // Pods come first, which gives the gateway time to see the binding of the keys' user.
+        return count -> {
+            pods.round(count);
+            keys.round(count);
+        };
     }
 
     @Override
@@ -107,13 +114,20 @@ final class WarmUp implements AutoCloseable {
         Waiting.unlessInterrupted(() -> thread.join(CLOSE_TIMEOUT));
     }
 
+    /// A light load of clients leaves a large machine idle, but would have to wait for the rounds.
+    ///
+    /// @param machineLoad the busy part of all processors; negative while it is unknown
+    /// @param ownLoad the part of one processor that this process uses
+    static boolean isIdle(double machineLoad, double ownLoad) {
+        return machineLoad >= 0 && machineLoad < 0.25 && ownLoad < 0.08;
+    }
+
     /// Lets the [WarmUp] go on while the processors are idle and the heap has room.
     private static final class IdleMachine implements WarmUp.Gate {
         /// A server that runs for one short test is not warmed up.
         private static final Duration FIRST_DELAY = Duration.ofSeconds(20);
 
         private static final Duration PERIOD = Duration.ofSeconds(1);
-        private static final double MAX_LOAD = 0.25;
 
         /// The warm-up is given up on a machine that stays busy for this many periods.
         private static final int MAX_PERIODS = 120;
@@ -131,10 +145,10 @@ final class WarmUp implements AutoCloseable {
             // A reading covers the time since the previous one, so the first is about the past.
             var _ = system.getCpuLoad();
             while (periods++ < MAX_PERIODS) {
+                long usedNanos = system.getProcessCpuTime();
                 Thread.sleep(PERIOD);
-                // It is negative while the load is unknown.
-                double load = system.getCpuLoad();
-                if (load >= 0 && load < MAX_LOAD) {
+                usedNanos = system.getProcessCpuTime() - usedNanos;
+                if (isIdle(system.getCpuLoad(), (double) usedNanos / PERIOD.toNanos())) {
                     return heap.totalMemory() - heap.freeMemory() < heap.maxMemory() / 3;
                 }
             }

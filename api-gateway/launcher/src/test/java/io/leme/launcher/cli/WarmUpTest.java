@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -29,6 +30,14 @@ final class WarmUpTest {
 
         assertThat(rounds).isEqualTo(2);
         assertThat(directories()).isSubsetOf(before);
+    }
+
+    @Test
+    void waitsForOtherProcessesAndForTheGatewaysOwnClients() {
+        assertThat(WarmUp.isIdle(0.05, 0.02)).isTrue();
+        assertThat(WarmUp.isIdle(0.5, 0.02)).isFalse();
+        assertThat(WarmUp.isIdle(0.05, 0.15)).isFalse();
+        assertThat(WarmUp.isIdle(-1, 0.02)).isFalse();
     }
 
     private static Set<Path> directories() throws IOException {
