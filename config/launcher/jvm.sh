@@ -19,7 +19,7 @@ add_server_options() {
     words+=(-XX:+UseTransparentHugePages)
     # A member's batches and memtables go back to the system when they are freed. In glibc's heap they
     # would leave holes of up to 100 MB until the next trim.
-    [[ $1 != *StoreMain ]] || tunables+=:glibc.malloc.mmap_threshold=2097152:glibc.malloc.trim_threshold=8388608
+    [[ $1 == *GatewayMain || $1 == *CeilingMain ]] || tunables+=:glibc.malloc.mmap_threshold=2097152:glibc.malloc.trim_threshold=8388608
     export GLIBC_TUNABLES=${GLIBC_TUNABLES:-$tunables}
   fi
 }
@@ -81,14 +81,10 @@ use_prepared_files() {
     options+=("-XX:AOTCache=$cache")
     # Servers for tests don't optimize.
     if [[ $1 == raft-store && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
-      options+=("@$parts/member-trained.options")
+      options+=("@$parts/"{trained,member-trained}.options)
     elif [[ $1 == api-gateway && ${variant:-} != -terminal && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
-      options+=("@$parts/trained.options")
-      # The methods of a request are due at once. On few processors one compiler thread would get a
-      # small share beside the threads that interpret them meanwhile. Idle compiler threads end, but
-      # each busy one takes memory.
+      options+=("@$parts/"{member,trained,gateway-trained}.options)
       find_memory ''
-      ((memory < 1024)) || options+=(-XX:CICompilerCount=9)
       ((memory < 2048)) || options+=(-Dleme.gateway.warmUp=true)
     fi
   fi

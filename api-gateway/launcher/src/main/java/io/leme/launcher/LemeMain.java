@@ -14,6 +14,7 @@ import io.leme.launcher.command.GatewayCommands;
 import io.leme.launcher.flag.GatewaySettings;
 import io.leme.launcher.machine.StartFlags;
 import io.leme.store.base.StoreBudget;
+import io.leme.store.cli.BackgroundThreads;
 import java.io.IOException;
 import java.util.List;
 
@@ -40,6 +41,7 @@ public final class LemeMain {
         GatewaySettings gateway = flags.settings().gateway();
         var output = ServerOutput.install(gateway.serving().jsonLog(), gateway.debug());
         LogQueue.install();
+        BackgroundThreads.start();
         // A new runner, so that a failure is reported in the format of the log.
         CommandRunner.runOrExit(
                 _ -> new UpCommand(output.results(), output.progress()).run(flags), line);

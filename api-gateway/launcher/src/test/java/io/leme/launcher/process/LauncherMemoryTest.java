@@ -67,9 +67,9 @@ class LauncherMemoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"api-gateway, 1024, true", "api-gateway, 512, false", "raft-store, 4096, false"})
-    void onlyAGatewayWithEnoughMemoryGetsMoreCompilerThreads(
-            String module, int memory, boolean more) throws Exception {
+    @CsvSource({"api-gateway, 2048, true", "api-gateway, 1024, false", "raft-store, 4096, false"})
+    void allTrainedServersOptimizeEarlyAndAGatewayWithEnoughMemoryWarmsUp(
+            String module, int memory, boolean warmsUp) throws Exception {
         String script =
                 """
                 find_memory() { memory=%d; }
@@ -79,7 +79,10 @@ class LauncherMemoryTest {
                 """
                         .formatted(memory, module);
 
-        assertThat(bash(script).contains("CICompilerCount")).isEqualTo(more);
+        String options = bash(script);
+
+        assertThat(options).contains("/trained.options");
+        assertThat(options.contains("warmUp=true")).isEqualTo(warmsUp);
     }
 
     @ParameterizedTest
