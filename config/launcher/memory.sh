@@ -137,8 +137,9 @@ size_server() {
   # would pay too much for its write barriers.
   if ((gateway && heap >= 768)) && [[ ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
     words+=("@$parts/large-gateway.options")
-    # Leaves room for the young generation, and for the garbage between two markings.
-    [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 60 100
+    # Leaves room for the young generation, and for the garbage between two markings. G1 counts that
+    # garbage as used when it sizes the heap, so with more room each marking would grow the heap.
+    [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 50 100
     gateway=0 young=$((heap / 8 > young ? heap / 8 : young))
   fi
   # One thread would pause a member for seconds to collect a large heap.
@@ -167,5 +168,10 @@ size_server() {
   rest=$((memory - heap - jvm_itself))
   words+=("-Dleme.store.nativeMegabytes=$((rest > 0 ? rest : 0))")
   # Netty would make two pools for each processor, each of at least 4 MB.
-  ((memory > 1024)) || words+=(-Dio.netty.allocator.numDirectArenas=2)
+  if ((memory <= 1024)); then
+    words+=(-Dio.netty.allocator.numDirectArenas=2)
+  elif [[ $1 == *GatewayMain || $1 == *LemeMain ]]; then
+    # A gateway's many threads would use them all.
+    words+=("-Dio.netty.allocator.numDirectArenas=$((processors > 4 ? processors / 2 : 2))")
+  fi
 }

@@ -143,6 +143,14 @@ class LauncherMemoryTest {
                 .startsWith("MaxHeapSize=%dm MaxNewSize=%dm ".formatted(heap, young));
     }
 
+    @ParameterizedTest
+    @CsvSource({"Store, 1024, 64, 2", "Leme, 8192, 2, 2", "Gateway, 8192, 64, 4"})
+    void gatewaysAndSmallServersHaveFewPoolsOfBuffers(
+            String main, int memory, int processors, int pools) throws Exception {
+        assertThat(words(main, memory, "machine=" + processors).lines())
+                .contains("-Dio.netty.allocator.numDirectArenas=" + pools);
+    }
+
     @Test
     void aHeapThatDoesNotFitIsReported() throws Exception {
         assertThat(sizes("Store", 512, "LEME_JAVA_OPTS=-Xmx1g"))

@@ -52,7 +52,8 @@ final class MemTable {
     /// Larger rows get a chunk of their own.
     private static final int CHUNK_SHIFT = 20;
 
-    private static final int CHUNK_BYTES = 1 << CHUNK_SHIFT;
+    /// Leaves room for the array's header, with which a chunk would take a second region of G1.
+    private static final int CHUNK_BYTES = (1 << CHUNK_SHIFT) - 64;
 
     /// A memtable with more chunks is not reused.
     private static final int MAX_RECYCLED_CHUNKS = 32;
@@ -354,7 +355,7 @@ final class MemTable {
     }
 
     private static int startOf(int position) {
-        return position & CHUNK_BYTES - 1;
+        return position & (1 << CHUNK_SHIFT) - 1;
     }
 
     private static int keyLength(byte[] source, int position) {
