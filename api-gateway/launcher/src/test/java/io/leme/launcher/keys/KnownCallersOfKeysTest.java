@@ -294,6 +294,19 @@ class KnownCallersOfKeysTest {
         assertThat(kv.range(get("a")).get().getKvs(0).getVersion()).isEqualTo(1000);
     }
 
+    @Test
+    void manyRequestsOfSeveralFramesDoNotFillTheWindowOfTheirConnection() throws Exception {
+        var kv = KVGrpc.newFutureStub(alice("leme:keys").channel());
+        // A refusal by the store keeps it small.
+        PutRequest large = put("a", "x".repeat(64_000)).setIgnoreValue(true).build();
+
+        for (int calls : List.of(100, 250)) {
+            for (var each : IntStream.range(0, calls).mapToObj(_ -> kv.put(large)).toList()) {
+                assertThatThrownBy(each::get).hasMessageEndingWith("value is provided");
+            }
+        }
+    }
+
     private KnownCaller alice(String role) throws Exception {
         cluster.bind("alice", namespace, role, "get");
         KnownCaller alice = caller("alice-token", namespace);

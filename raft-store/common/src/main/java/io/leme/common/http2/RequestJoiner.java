@@ -13,6 +13,7 @@ public final class RequestJoiner {
     private final Http2Connection connection;
     private final Http2Connection.PropertyKey key;
     private final long maxBytes;
+    private int incomplete;
 
     /// @param maxBytes of a joined request. It must fit into the flow-control window, because held
     ///   frames are not acknowledged.
@@ -20,6 +21,11 @@ public final class RequestJoiner {
         this.maxBytes = maxBytes;
         this.connection = connection;
         this.key = connection.newKey();
+    }
+
+    /// The number of requests of which it holds frames.
+    public int incomplete() {
+        return incomplete;
     }
 
     public boolean holdsFrames(int id) {
@@ -40,16 +46,21 @@ public final class RequestJoiner {
             }
             held = buffers.buffer((int) bytes);
             stream.setProperty(key, held);
+            incomplete++;
         }
         held.writeBytes(frame);
-        return last || held.readableBytes() >= announcedBytes(held)
-                ? stream.removeProperty(key)
-                : null;
+        return last || held.readableBytes() >= announcedBytes(held) ? remove(stream) : null;
+    }
+
+    private @Nullable ByteBuf remove(Http2Stream stream) {
+        ByteBuf held = stream.removeProperty(key);
+        incomplete -= held == null ? 0 : 1;
+        return held;
     }
 
     /// Has to be called for each stream that ends.
     public void closed(Http2Stream stream) {
-        ReferenceCountUtil.release(stream.removeProperty(key));
+        ReferenceCountUtil.release(remove(stream));
     }
 
     /// The size of the first message with its prefix; 0 if the prefix is not complete.

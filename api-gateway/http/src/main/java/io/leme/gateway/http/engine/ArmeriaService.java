@@ -174,7 +174,11 @@ final class ArmeriaService implements HttpService {
             new LoopCallRouter(
                             http2,
                             new LoopCallRouter.Port(
-                                    keys.calls()::get, drain, memory, keys.nanoTime()))
+                                    keys.calls()::get,
+                                    drain,
+                                    memory,
+                                    settings.connections().maxStreams(),
+                                    keys.nanoTime()))
                     .install();
         }
     }

@@ -55,6 +55,7 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
             Supplier<LoopCalls> calls,
             RequestDrain drain,
             RequestPool memory,
+            int maxStreams,
             LongSupplier nanoTime) {}
 
     /// @param connection the context of Armeria's handler
@@ -135,8 +136,12 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
         if (!unary.isWaiting(stream)) {
             return listener.onDataRead(context, stream, data, padding, endOfStream);
         }
-        // Padding takes a part of the window, so the rest of the request might not fit.
-        ByteBuf request = joiner.add(context.alloc(), stream, data, endOfStream || padding > 0);
+        // The rest of a request might not fit beside padding, or beside many other beginnings: the
+        // connection's window is renewed only when half of it has been read.
+        boolean crowded =
+                joiner.incomplete() >= port.maxStreams() / 4 && !joiner.holdsFrames(stream);
+        ByteBuf request =
+                joiner.add(context.alloc(), stream, data, endOfStream || padding > 0 || crowded);
         if (request == null) {
             return 0;
         }
