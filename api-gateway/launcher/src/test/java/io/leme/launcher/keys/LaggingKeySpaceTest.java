@@ -27,6 +27,7 @@ import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.registry.Resource;
@@ -44,6 +45,7 @@ import io.leme.machinery.meta.GroupVersion;
 import io.leme.machinery.meta.NamespacedName;
 import io.leme.machinery.meta.option.ListOptions;
 import io.leme.machinery.meta.status.ApiErrors;
+import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.WorkGate;
 import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.rpc.DeleteRangeRequest;
@@ -88,6 +90,7 @@ class LaggingKeySpaceTest {
 
     private final String prefix = "/" + UUID.randomUUID();
     private final AtomicLong oldest = new AtomicLong();
+    private volatile boolean unreachable;
     private final MemoryBudget memory = new MemoryBudget(32 << 20, System::nanoTime);
     private final ResourceCatalog catalog =
             new ResourceCatalog(List.of(new Stored("namespaces"), new Stored("resourcequotas")));
@@ -165,6 +168,18 @@ class LaggingKeySpaceTest {
             RequestMemory.with(request, () -> run(Operations.of(put)));
             assertThat(memory.requests().usedBytes()).isGreaterThan(1 << 20);
         }
+    }
+
+    @Test
+    void aWriteWhoseNamespaceCannotBeReadIsKnownNotToHaveRun() {
+        unreachable = true;
+
+        assertThatThrownBy(() -> run(Operations.put(KEY, KEY, 0)))
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        failure ->
+                                assertThat(KeyErrors.status(failure).status().code())
+                                        .isEqualTo(503));
     }
 
     @Test
@@ -478,6 +493,9 @@ class LaggingKeySpaceTest {
 
         @Override
         public ApiObject get(NamespacedName name, String resourceVersion) {
+            if (unreachable) {
+                throw ApiErrors.of(StatusReason.SERVER_TIMEOUT, "could not be completed");
+            }
             var kv =
                     store.client()
                             .kv()

@@ -1,5 +1,8 @@
 package io.leme.gateway.keys.space;
 
+import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.registry.Resource;
@@ -8,6 +11,8 @@ import io.leme.gateway.storage.SpaceWatches;
 import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.NamespacedName;
+import io.leme.machinery.meta.status.ApiException;
+import io.leme.machinery.meta.status.StatusReason;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -56,7 +61,15 @@ public record SpaceContext(
     /// The most recent state of a namespace.
     ///
     /// @throws ApiException NotFound
+    /// @throws StoreException if the store is not available
     ApiObject namespace(String name) {
-        return resource("namespaces").get(new NamespacedName("", name), "");
+        try {
+            return resource("namespaces").get(new NamespacedName("", name), "");
+        } catch (ApiException failure) {
+            failure.throwUnless(StatusReason.SERVER_TIMEOUT, StatusReason.TIMEOUT);
+            // It is read before anything is written, which clients have to be told.
+            throw new StoreException(
+                    ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, failure.status().message());
+        }
     }
 }
