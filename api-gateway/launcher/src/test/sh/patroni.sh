@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Patroni keeps its state in three machines of `leme up`. Its primary outlasts a restart of each machine,
-# and its replica takes over from a dead primary while the machines restart again.
+# and its replica takes over from a dead primary while the followers restart again.
 # Needs root, ip, curl, kubectl, Patroni and Debian's PostgreSQL.
 # Usage: patroni.sh LEME
 postgres=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -1)
@@ -65,8 +65,11 @@ has_role 1 primary || fail 'the primary has stepped down'
 { kill -9 "${patronis[1]}" && wait "${patronis[1]}"; } 2>/dev/null || true
 kill -QUIT "$(head -1 pg1/postmaster.pid)"
 restarts=0
+# Only followers restart, because a new leader of the store renews all leases, as in etcd.
 is_promoted_during_restart() {
-  restart_machine $((restarts++ % 3 + 1)) "$leme"
+  local followers
+  mapfile -t followers < <(awk '$2 == "follower" {print substr($1, 2)}' status.txt)
+  restart_machine "${followers[restarts++ % ${#followers[@]}]}" "$leme"
   has_role 2 primary
 }
 within 300 is_promoted_during_restart
