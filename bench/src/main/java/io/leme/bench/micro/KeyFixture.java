@@ -70,26 +70,7 @@ final class KeyFixture {
                         System::nanoTime,
                         new Random(1));
         var metrics = new RequestMetrics(System::nanoTime);
-        RequestLimits limits = RequestLimits.STANDARD;
-        var user = User.authenticated("bench", "", List.of());
-        var access =
-                new HandlerChain.Parts(
-                        _ -> new AuthenticationResult.Known(user),
-                        PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
-                        closer.add(
-                                new RuleFreshness(
-                                        () -> true,
-                                        Duration.ZERO,
-                                        System::nanoTime,
-                                        System.nanoTime())),
-                        new FlowControl(
-                                limits.seats(),
-                                limits.seatWait(),
-                                parts.memory.totalBytes(),
-                                metrics.flows()),
-                        AuditTrail.NONE,
-                        closer.add(new RequestDeadlineFilter(limits, System::nanoTime)),
-                        InstantSource.system());
+        HandlerChain.Parts access = access(parts, metrics, closer);
         var writer = new ProtobufWriter(parts.schemas.builtIn());
         var chains =
                 new KeyFilters.Chains(
@@ -125,30 +106,53 @@ final class KeyFixture {
                         InstantSource.system(),
                         new SecureRandom());
         authority = pki.authorityCertificate().toFile();
+        port = closer.add(serve(pki, keys, parts)).address().getPort();
+    }
+
+    private static HandlerChain.Parts access(
+            GatewayParts parts, RequestMetrics metrics, Closer closer) {
+        RequestLimits limits = RequestLimits.STANDARD;
+        var user = User.authenticated("bench", "", List.of());
+        return new HandlerChain.Parts(
+                _ -> new AuthenticationResult.Known(user),
+                PrivilegedGroupAuthorizer.ALWAYS_ALLOW,
+                closer.add(
+                        new RuleFreshness(
+                                () -> true, Duration.ZERO, System::nanoTime, System.nanoTime())),
+                new FlowControl(
+                        limits.seats(),
+                        limits.seatWait(),
+                        parts.memory.totalBytes(),
+                        metrics.flows()),
+                AuditTrail.NONE,
+                closer.add(new RequestDeadlineFilter(limits, System::nanoTime)),
+                InstantSource.system());
+    }
+
+    private static ArmeriaServer serve(PkiDirectory pki, KeyApi.Port keys, GatewayParts parts)
+            throws IOException, InterruptedException {
         Identity identity =
                 pki.issue(
                         CertificateProfile.server("bench", List.of("127.0.0.1")),
                         Duration.ofDays(1));
-        var server =
-                ArmeriaServer.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new TlsSettings(identity.chain(), identity.key(), List.of(), Map.of()),
-                        new ServingSettings(
-                                ConnectionSettings.STANDARD,
-                                limits,
-                                ShutdownSettings.AT_ONCE,
-                                BrowserSettings.NONE,
-                                Optional.empty(),
-                                OptionalInt.empty(),
-                                Duration.ZERO,
-                                false),
-                        keys.handler(),
-                        parts.memory,
-                        new KeyServing(
-                                KeyApi::isFor,
-                                new CountDownLatch(0),
-                                new AtomicReference<>(keys.calls()),
-                                System::nanoTime));
-        port = closer.add(server).address().getPort();
+        return ArmeriaServer.start(
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                new TlsSettings(identity.chain(), identity.key(), List.of(), Map.of()),
+                new ServingSettings(
+                        ConnectionSettings.STANDARD,
+                        RequestLimits.STANDARD,
+                        ShutdownSettings.AT_ONCE,
+                        BrowserSettings.NONE,
+                        Optional.empty(),
+                        OptionalInt.empty(),
+                        Duration.ZERO,
+                        false),
+                keys.handler(),
+                parts.memory,
+                new KeyServing(
+                        KeyApi::isFor,
+                        new CountDownLatch(0),
+                        new AtomicReference<>(keys.calls()),
+                        System::nanoTime));
     }
 }

@@ -126,8 +126,10 @@ class AuditPolicyTest {
                     {level: None, resources: [{group: g}]}, {level: Metadata} | true
                     {level: Metadata, users: [lee]} | true
                     {level: Metadata, users: [kim]} | false
-                    {level: Request, resources: [{group: g, resources: [r], resourceNames: [x]}]}|false
-                    {level: Request, resources: [{group: h, resources: [r], resourceNames: [x]}]}|true
+                    {level: Request, resources: [{group: g, resourceNames: [x], \
+                    resources: [r]}]} | false
+                    {level: Request, resources: [{group: h, resourceNames: [x], \
+                    resources: [r]}]} | true
                     """)
     void noNameIsIgnoredWhileARuleMayRecordOne(String rules, boolean ignored) throws IOException {
         AuditPolicy policy = read(HEAD + "rules: [" + rules + "]");

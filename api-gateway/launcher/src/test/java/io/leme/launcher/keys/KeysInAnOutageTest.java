@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// A gateway that loses its store or stops, beside one that works.
 @Tag("server")
 class KeysInAnOutageTest {
+    private static final String EXECUTING = "apiserver_flowcontrol_current_executing_requests";
     @TempDir static Path folder;
     @AutoClose private static KeyCluster cluster;
 
@@ -316,9 +317,7 @@ class KeysInAnOutageTest {
                                 gateway.get("/metrics")
                                         .body()
                                         .lines()
-                                        .filter(line ->
-                                                line.startsWith(
-                                                        "apiserver_flowcontrol_current_executing_requests"))
+                                        .filter(line -> line.startsWith(EXECUTING))
                                         .mapToDouble(line ->
                                                 Double.parseDouble(
                                                         line.substring(line.lastIndexOf(' '))))

@@ -51,7 +51,8 @@ class KnownCallersOfKeysTest {
         Path policy =
                 Files.writeString(
                         folder.resolve("some.yaml"),
-                        "{apiVersion: audit.k8s.io/v1, kind: Policy, rules: [{level: Metadata, namespaces: [audited]}]}");
+                        "{apiVersion: audit.k8s.io/v1, kind: Policy,"
+                                + " rules: [{level: Metadata, namespaces: [audited]}]}");
         gateway =
                 cluster.gatewayInProcess(
                         "--audit-policy-file=" + policy,
@@ -171,8 +172,10 @@ class KnownCallersOfKeysTest {
     void eachPartOfACallNeedsItsOwnVerb() throws Exception {
         cluster.create(
                 RBAC + "/clusterroles",
-                "{'metadata': {'name': 'getter'}, 'rules': [{'apiGroups': ['kv.leme.io'], 'resources': ['keys'], 'verbs': ['get']},"
-                        + " {'apiGroups': ['kv.leme.io'], 'resources': ['keys'], 'verbs': ['update'], 'resourceNames': ['own']}]}");
+                "{'metadata': {'name': 'getter'}, 'rules': [{'apiGroups': ['kv.leme.io'],"
+                        + " 'resources': ['keys'], 'verbs': ['get']},"
+                        + " {'apiGroups': ['kv.leme.io'], 'resources': ['keys'],"
+                        + " 'verbs': ['update'], 'resourceNames': ['own']}]}");
         KnownCaller alice = alice("getter");
 
         alice.kv().put(put("own", "").build());

@@ -5,8 +5,6 @@ import static io.leme.fixtures.Eventually.assertEventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorFamily;
@@ -30,22 +28,12 @@ import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
-import io.leme.gateway.registry.Resource;
 import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.registry.ResourceDefinition;
-import io.leme.gateway.registry.ResourceDefinitionBuilder;
-import io.leme.gateway.registry.ResourceList;
 import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.launcher.cli.TestStore;
-import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
-import io.leme.machinery.meta.GroupVersion;
-import io.leme.machinery.meta.NamespacedName;
-import io.leme.machinery.meta.option.ListOptions;
-import io.leme.machinery.meta.status.ApiErrors;
-import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.WorkGate;
 import io.leme.testbed.cluster.ServerPorts;
 import io.leme.wire.rpc.DeleteRangeRequest;
@@ -64,7 +52,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
@@ -93,7 +80,7 @@ class LaggingKeySpaceTest {
     private volatile boolean unreachable;
     private final MemoryBudget memory = new MemoryBudget(32 << 20, System::nanoTime);
     private final ResourceCatalog catalog =
-            new ResourceCatalog(List.of(new Stored("namespaces"), new Stored("resourcequotas")));
+            new ResourceCatalog(List.of(stored("namespaces"), stored("resourcequotas")));
 
     @AutoClose private final KeySpaces spaces = spacesOn(store.client());
 
@@ -386,6 +373,10 @@ class LaggingKeySpaceTest {
         assertThat(memory.residentBytes()).isZero();
     }
 
+    private StoredUids stored(String plural) {
+        return new StoredUids(plural, store.client(), prefix, () -> unreachable);
+    }
+
     private void putLargeKeys() {
         for (int i = 0; i < 12; i++) {
             run(
@@ -474,50 +465,5 @@ class LaggingKeySpaceTest {
                                 _ -> {}));
         exchange.setInfo(KeyRight.GET.info("", "team", false));
         return new KeyCaller(exchange, _ -> Reply.text(200, ""));
-    }
-
-    /// Objects that have only the UID which is their value in the store.
-    private final class Stored implements Resource {
-        private final ResourceDefinition definition;
-
-        Stored(String plural) {
-            definition =
-                    new ResourceDefinitionBuilder(new GroupVersion("", "v1"), plural, plural)
-                            .build();
-        }
-
-        @Override
-        public ResourceDefinition definition() {
-            return definition;
-        }
-
-        @Override
-        public ApiObject get(NamespacedName name, String resourceVersion) {
-            if (unreachable) {
-                throw ApiErrors.of(StatusReason.SERVER_TIMEOUT, "could not be completed");
-            }
-            var kv =
-                    store.client()
-                            .kv()
-                            .get(utf8(prefix + "/namespaces/" + name.name()))
-                            .first()
-                            .orElseThrow(() ->
-                                    ApiErrors.notFound(
-                                            definition.resource().groupResource(), name.name()));
-            ObjectNode object = JsonNodeFactory.instance.objectNode();
-            object.putObject("metadata").put("name", name.name()).put("uid", kv.value().toUtf8());
-            return ApiObject.own(object, kv.modRevision());
-        }
-
-        @Override
-        public ResourceList list(String namespace, ListOptions options) {
-            return new ResourceList(
-                    definition.kind().groupVersion(),
-                    "List",
-                    0,
-                    "",
-                    OptionalLong.empty(),
-                    List.of());
-        }
     }
 }

@@ -304,6 +304,25 @@ public final class GatewayServer implements AutoCloseable {
         memory.requests().disconnectStalled();
     }
 
+    private Handler routes(ApiWiring api, RequestMetrics metrics, ApiExtension extension) {
+        Optional<String> keysUri = settings.api().tokens().keysUri();
+        var history =
+                new HistoryWiring(
+                        settings,
+                        api.storage().stores(),
+                        api.storage().caches()::usage,
+                        api.registry().catalog(),
+                        api.context());
+        return history.before(
+                GatewayRoutes.of(
+                        api,
+                        checks,
+                        metrics,
+                        keysUri,
+                        settings.kubelets(),
+                        extension.containers()));
+    }
+
     private Handler chain(
             ApiWiring api,
             FlowControl flows,
@@ -313,23 +332,7 @@ public final class GatewayServer implements AutoCloseable {
         RequestLimits limits = settings.serving().limits();
         var deadlines = closer.add(new RequestDeadlineFilter(limits, NANO_TIME));
         var writer = new ProtobufWriter(schemas.builtIn());
-        Optional<String> keysUri = settings.api().tokens().keysUri();
-        var history =
-                new HistoryWiring(
-                        settings,
-                        api.storage().stores(),
-                        api.storage().caches()::usage,
-                        api.registry().catalog(),
-                        api.context());
-        Handler routes =
-                history.before(
-                        GatewayRoutes.of(
-                                api,
-                                checks,
-                                metrics,
-                                keysUri,
-                                settings.kubelets(),
-                                extension.containers()));
+        Handler routes = routes(api, metrics, extension);
         Authenticator users = api.access().authenticator();
         var parts =
                 new HandlerChain.Parts(

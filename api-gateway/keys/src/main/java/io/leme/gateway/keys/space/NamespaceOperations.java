@@ -61,14 +61,10 @@ record NamespaceOperations(
         }
         usage.reserveFor(stored, sender);
         return guard.run(stored, conditions, sender)
-                .handle((done, failure) -> {
-                    usage.noteWrite();
-                    return failure == null
-                            ? written(done, sender)
-                            : CompletableFuture.<NamespaceKeys.Result>failedFuture(
-                                    KeyLimits.explain(failure, guard.name()));
-                })
-                .thenCompose(result -> result);
+                .whenComplete((_, _) -> usage.noteWrite())
+                .exceptionallyCompose(failure ->
+                        CompletableFuture.failedFuture(KeyLimits.explain(failure, guard.name())))
+                .thenCompose(done -> written(done, sender));
     }
 
     /// A write can't be run again, so a thread reads the offset of the leases if that is missing.

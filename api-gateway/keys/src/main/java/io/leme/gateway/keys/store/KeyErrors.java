@@ -19,8 +19,9 @@ import java.util.regex.Pattern;
 public final class KeyErrors {
     /// Says what to do about a store that knows no key spaces.
     public static final String NO_SPACES =
-            "keys need Leme's store, of the gateway's release. Upgrade its members; or save a snapshot"
-                    + " of etcd, run 'leme import etcd-snapshot', and give --etcd-servers that store";
+            "keys need Leme's store, of the gateway's release. Upgrade its members; or save a"
+                    + " snapshot of etcd, run 'leme import etcd-snapshot', and give --etcd-servers"
+                    + " that store";
 
     /// The Java client takes a write that is refused in these words for one that has not run.
     private static final String TOO_MANY = "etcdserver: too many ";

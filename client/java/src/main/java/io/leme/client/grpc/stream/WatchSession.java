@@ -187,7 +187,6 @@ final class WatchSession implements Watcher {
         List<Event> fresh = complete.stream().filter(this::isNew).toList();
         fragments = new ArrayList<>(fragments.subList(complete.size(), fragments.size()));
         if (fresh.isEmpty()) {
-
             return false;
         }
         lastEventRevision = fresh.get(fresh.size() - 1).getKv().getModRevision();

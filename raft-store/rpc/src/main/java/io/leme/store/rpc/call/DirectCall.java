@@ -7,14 +7,13 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
-import io.leme.common.direct.DirectCalls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
-/// One call of [DirectCalls], as interceptors and services see it.
+/// One call of [io.leme.common.direct.DirectCalls], as interceptors and services see it.
 ///
 /// Threads: the caller's delivers the request, and any may respond, one at a time. The later of the
 /// two tells the listener of the end, because its methods must not overlap.
