@@ -22,6 +22,7 @@ import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.KeySpaces;
 import io.leme.gateway.keys.space.KeyWatchStream;
 import io.leme.gateway.keys.space.NamespaceKeys;
+import io.leme.gateway.keys.space.NamespaceLeases;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
@@ -176,6 +177,18 @@ class LaggingKeySpaceTest {
         store.client().kv().delete(utf8(prefix + "/namespaces/team"));
 
         assertThatThrownBy(() -> run(Operations.get(KEY)))
+                .hasMessage("namespaces \"team\" not found");
+    }
+
+    @Test
+    void aDeletedNamespaceRenewsNoLease() {
+        NamespaceLeases leases = spaces.with("team", NamespaceKeys::leases);
+        long lease = leases.grantImplicit(60, caller()).getID();
+        assertThat(leases.keepAlive(lease).getTTL()).isEqualTo(60);
+
+        store.client().kv().delete(utf8(prefix + "/namespaces/team"));
+
+        assertThatThrownBy(() -> leases.keepAlive(lease))
                 .hasMessage("namespaces \"team\" not found");
     }
 

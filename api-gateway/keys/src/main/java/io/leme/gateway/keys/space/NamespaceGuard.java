@@ -123,6 +123,15 @@ final class NamespaceGuard {
         return run(Operations.of(range), Author.NONE).response().getResponseRange();
     }
 
+    /// Reads what the answering member has, without a round of the quorum.
+    ///
+    /// @return empty if that member has another version of the namespace
+    Optional<RangeResponse> readLocally(RangeRequest.Builder range) {
+        RequestOp local = Operations.of(range.setSerializable(true).build());
+        return attempt(sender -> run(local, List.of(), sender), Author.NONE)
+                .map(done -> done.response().getResponseRange());
+    }
+
     /// The current revision of the store.
     long revision() {
         return read(RangeRequest.newBuilder()

@@ -204,9 +204,13 @@ public final class NamespaceLeases {
                 });
     }
 
-    /// The time to live is 0 if the namespace has no such lease.
+    /// The time to live is 0 if the namespace has no such lease. Only the lack of a record needs
+    /// the quorum, because the leader refuses to renew a lease that has ended.
     public LeaseKeepAliveResponse keepAlive(long id) {
-        RangeResponse record = record(id);
+        RangeResponse record =
+                guard.readLocally(RangeRequest.newBuilder().setKey(layout.lease(id)))
+                        .filter(found -> found.getKvsCount() > 0)
+                        .orElseGet(() -> record(id));
         long seconds =
                 record.getKvsCount() == 0
                         ? 0
