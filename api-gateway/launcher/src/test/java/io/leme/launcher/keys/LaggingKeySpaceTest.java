@@ -2,6 +2,7 @@ package io.leme.launcher.keys;
 
 import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.fixtures.Eventually.assertEventually;
+import static io.leme.launcher.keys.TestCallers.caller;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,14 +12,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
-import io.leme.gateway.authn.Credentials;
-import io.leme.gateway.http.Exchange;
-import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.Request;
-import io.leme.gateway.http.request.Query;
-import io.leme.gateway.keys.space.KeyCaller;
 import io.leme.gateway.keys.space.KeyLimits;
-import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.KeySpaces;
 import io.leme.gateway.keys.space.KeyWatchStream;
 import io.leme.gateway.keys.space.NamespaceKeys;
@@ -30,6 +24,7 @@ import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.SpaceWatches;
 import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.launcher.cli.TestStore;
 import io.leme.machinery.memory.MemoryBudget;
@@ -52,9 +47,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
@@ -213,6 +206,25 @@ class LaggingKeySpaceTest {
         oldest.set(written);
 
         assertThat(revisions(firstResponse(seen + 1))).containsExactly(written);
+    }
+
+    @Test
+    void aWatcherIsCreatedThoughItsFirstStreamsFail() throws Exception {
+        var failures = new AtomicLong(2);
+        try (var absent =
+                LemeClient.builder().endpoints("127.0.0.1:" + ServerPorts.next()).build()) {
+            SpaceWatches returning =
+                    (space, listener) ->
+                            new GrpcSpaceWatches(
+                                            failures.getAndDecrement() > 0
+                                                    ? absent
+                                                    : store.client())
+                                    .open(space, listener);
+            try (KeySpaces own = spacesOn(store.client(), returning);
+                    OpenCall call = own.with("team", keys -> keys.open(caller()))) {
+                assertThat(call.watch(everything().build()).awaitCreated().getCreated()).isTrue();
+            }
+        }
     }
 
     @Test
@@ -401,11 +413,15 @@ class LaggingKeySpaceTest {
     }
 
     private KeySpaces spacesOn(LemeClient client) {
+        return spacesOn(client, new GrpcSpaceWatches(client));
+    }
+
+    private KeySpaces spacesOn(LemeClient client, SpaceWatches watches) {
         var calls = new KeyCalls(client, true, WorkGate.NONE, memory);
         return new KeySpaces(
                 new SpaceContext(
                         calls,
-                        new GrpcSpaceWatches(client),
+                        watches,
                         prefix,
                         () -> catalog,
                         new KeyLimits(),
@@ -458,25 +474,5 @@ class LaggingKeySpaceTest {
 
     private NamespaceKeys.Result run(RequestOp operation) {
         return spaces.with("team", keys -> keys.run(operation, caller()));
-    }
-
-    /// Has no right to the history.
-    private static KeyCaller caller() {
-        var exchange =
-                new Exchange(
-                        new Request(
-                                "GET",
-                                "",
-                                "",
-                                Query.EMPTY,
-                                _ -> List.of(),
-                                Set::of,
-                                new Credentials(List.of(), Optional.empty()),
-                                "",
-                                () -> new byte[0],
-                                _ -> {},
-                                _ -> {}));
-        exchange.setInfo(KeyRight.GET.info("", "team", false));
-        return new KeyCaller(exchange, _ -> Reply.text(200, ""));
     }
 }

@@ -22,7 +22,6 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.RangeRequest;
-import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchProgressRequest;
 import io.leme.wire.rpc.WatchRequest;
@@ -80,10 +79,11 @@ final class RestWatch implements CallSource.Writer {
             WatchCreateRequest.Builder watcher,
             boolean serverSent,
             boolean progress,
-            Position start) {
+            Position start)
+            throws InterruptedException {
         this.call = call;
         this.watcher = watcher;
-        this.store = call.watch(ResponseHeader.getDefaultInstance());
+        this.store = call.watch(watcher.build());
         this.serverSent = serverSent;
         this.progress = progress;
         this.start = start;
@@ -123,7 +123,7 @@ final class RestWatch implements CallSource.Writer {
     }
 
     private Reply reply() throws InterruptedException {
-        long revision = create();
+        long revision = awaitCreated();
         if (serverSent && start.revision() == 0) {
             addProgress(revision);
         } else if (!call.keys().isReadable(start.revision(), call.caller())) {
@@ -141,8 +141,7 @@ final class RestWatch implements CallSource.Writer {
     }
 
     /// @return the revision of the store when it had the watcher
-    private long create() throws InterruptedException {
-        store.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+    private long awaitCreated() throws InterruptedException {
         WatchResponse created = store.awaitCreated();
         if (watcher.getStartRevision() == 0) {
             watcher.setStartRevision(created.getHeader().getRevision() + 1);
@@ -190,8 +189,8 @@ final class RestWatch implements CallSource.Writer {
             call.check();
             throw failure;
         }
-        store = call.watch(ResponseHeader.getDefaultInstance());
-        long _ = create();
+        store = call.watch(watcher.build());
+        long _ = awaitCreated();
     }
 
     private void receive(Duration longest) throws InterruptedException {

@@ -42,7 +42,7 @@ public final class KeyWatchStream implements AutoCloseable {
     private final Reservation memory;
     private final SpaceWatches.Call store;
 
-    /// Responses that came with the one of [#awaitCreated]; only the taking thread has them.
+    /// Responses that [#awaitFirst] has taken; only the taking thread has them.
     private List<WatchResponse> early = List.of();
 
     private List<byte[]> queue = new ArrayList<>();
@@ -185,15 +185,24 @@ public final class KeyWatchStream implements AutoCloseable {
         return responses;
     }
 
+    /// Waits for a response, and leaves it to [#awaitCreated].
+    ///
+    /// @return false if the stream has failed before
+    boolean awaitFirst() throws InterruptedException {
+        while (early.isEmpty() && failure == null) {
+            early = await(Duration.ofNanos(Long.MAX_VALUE));
+        }
+        return !early.isEmpty();
+    }
+
     /// Waits for the response to the only request so far, which creates a watcher.
     public WatchResponse awaitCreated() throws InterruptedException {
-        List<WatchResponse> responses = List.of();
-        while (responses.isEmpty()) {
+        if (!awaitFirst()) {
             check();
-            responses = await(Duration.ofNanos(Long.MAX_VALUE));
         }
-        early = responses.subList(1, responses.size());
-        return responses.getFirst();
+        WatchResponse created = early.getFirst();
+        early = early.subList(1, early.size());
+        return created;
     }
 
     /// Drops the responses that wait. Those on their way to a stalled client stay charged.

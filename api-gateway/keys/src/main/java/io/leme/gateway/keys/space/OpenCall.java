@@ -3,12 +3,15 @@ package io.leme.gateway.keys.space;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.WatchCreateRequest;
+import io.leme.wire.rpc.WatchRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,8 @@ public final class OpenCall implements AutoCloseable {
     private static final long SMALL_WRITE_BYTES = BYTES / 2;
 
     private static final int ATTEMPTS_TO_GROW = 10;
+    private static final Duration REOPENING_PAUSE = Duration.ofMillis(100);
+    private static final Duration LONGEST_REOPENING = Duration.ofSeconds(10);
 
     private final NamespaceKeys keys;
     private final KeyCaller caller;
@@ -163,6 +168,21 @@ public final class OpenCall implements AutoCloseable {
         closeStream();
         stream = new KeyWatchStream(this, header);
         return stream;
+    }
+
+    /// Opens streams until one has answered the request for a watcher, or for some seconds. The
+    /// store may answer reads and yet end a stream: when a member stops, or only one of the
+    /// connections to it is back.
+    public KeyWatchStream watch(WatchCreateRequest watcher) throws InterruptedException {
+        var limit = new WaitLimit(LONGEST_REOPENING);
+        while (true) {
+            KeyWatchStream opened = watch(ResponseHeader.getDefaultInstance());
+            opened.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+            if (opened.awaitFirst() || limit.isOver()) {
+                return opened;
+            }
+            Thread.sleep(REOPENING_PAUSE);
+        }
     }
 
     /// For a call that has no thread: [#wake] runs this from now on, which must not block.
