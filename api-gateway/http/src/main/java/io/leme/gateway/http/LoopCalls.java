@@ -29,7 +29,7 @@ public interface LoopCalls {
     ///
     /// Threads: any.
     interface Call extends Executor {
-        /// Charges memory to a user until the call has ended, if there is plenty of room.
+        /// Reserves memory for a user until the call ends. Returns false if memory is short.
         boolean tryCharge(String user, long bytes);
 
         /// Whether the client's deadline has passed.

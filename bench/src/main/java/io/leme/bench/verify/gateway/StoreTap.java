@@ -17,8 +17,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 
-/// Stands between the gateways and their links to the store, and notes when a traceable value
-/// leaves a gateway. A link that is cut or delayed holds the value only afterwards.
+/// A proxy in front of the gateways' links to the store. It records when a traceable value leaves a
+/// gateway, before a link that is cut or delayed can hold it back.
 ///
 /// Thread-safe.
 final class StoreTap implements AutoCloseable {

@@ -134,7 +134,7 @@ final class RestMessages {
         json.put(end.isEmpty() ? "key" : "prefix", prefix(key));
     }
 
-    /// The prefix of the range that begins with a key.
+    /// The REST prefix for a range's start key, which is empty for the range of all keys.
     static String prefix(ByteString key) {
         return key.equals(KeySpan.ALL.key()) ? "" : key.toStringUtf8();
     }

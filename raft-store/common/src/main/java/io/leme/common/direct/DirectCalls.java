@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 ///
 /// Threads: any.
 public interface DirectCalls {
-    /// The open servers by their names, as gRPC's in-process transport has them.
+    /// The running servers, by the names that they have in gRPC's in-process transport.
     Map<String, DirectCalls> SERVERS = new ConcurrentHashMap<>();
 
     /// Starts a call on this thread. Cancelling the future cancels it.

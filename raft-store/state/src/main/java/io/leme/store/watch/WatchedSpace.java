@@ -30,7 +30,7 @@ public final class WatchedSpace {
         this.offsetKey = Bytes.utf8(prefix.toUtf8() + "offset");
     }
 
-    /// Whether a range has only keys of applications in this space.
+    /// Whether a range lies within this space's application keys.
     public boolean covers(KeyInterval range) {
         return keys.contains(range.from())
                 && !range.isOpenEnded()

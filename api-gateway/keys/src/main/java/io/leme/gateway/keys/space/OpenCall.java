@@ -185,7 +185,7 @@ public final class OpenCall implements AutoCloseable {
         }
     }
 
-    /// For a call that has no thread: [#wake] runs this from now on, which must not block.
+    /// Sets the callback that [#wake] runs, for a call without a thread. It must not block.
     public void onWake(Runnable ready) {
         onWake = ready;
     }

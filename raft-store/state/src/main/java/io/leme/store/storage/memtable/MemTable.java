@@ -52,7 +52,7 @@ final class MemTable {
     /// Larger rows get a chunk of their own.
     private static final int CHUNK_SHIFT = 20;
 
-    /// Leaves room for the array's header, with which a chunk would take a second region of G1.
+    /// Slightly less than a power of two, so that a chunk and its array header fit one G1 region.
     private static final int CHUNK_BYTES = (1 << CHUNK_SHIFT) - 64;
 
     /// A memtable with more chunks is not reused.
