@@ -1,6 +1,7 @@
 package io.leme.gateway.authn;
 
 import io.leme.machinery.meta.User;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 
@@ -13,14 +14,19 @@ public sealed interface AuthenticationResult {
     ///
     /// @param audiences accepted audiences that the credentials are valid for
     /// @param revocation has to be asked before the user gets access
-    record Known(User user, List<String> audiences, RevocationCheck revocation)
+    /// @param expires when the credentials end by themselves; [Instant#MAX] if that is not known
+    record Known(User user, List<String> audiences, RevocationCheck revocation, Instant expires)
             implements AuthenticationResult {
         public Known {
             audiences = List.copyOf(audiences);
         }
 
         public Known(User user, List<String> audiences) {
-            this(user, audiences, RevocationCheck.NONE);
+            this(user, audiences, Instant.MAX);
+        }
+
+        public Known(User user, List<String> audiences, Instant expires) {
+            this(user, audiences, RevocationCheck.NONE, expires);
         }
 
         /// A caller whose credentials name no audience.

@@ -49,7 +49,9 @@ public record BootstrapTokenAuthenticator(
                     "the secret of the bootstrap token has groups outside system:bootstrappers");
         }
         return new AuthenticationResult.Known(
-                User.authenticated("system:bootstrap:" + id, "", groups.get()), audiences);
+                User.authenticated("system:bootstrap:" + id, "", groups.get()),
+                audiences,
+                expiry(secret.get()));
     }
 
     private boolean isValid(ObjectNode secret, String id, String value) {
@@ -57,7 +59,7 @@ public record BootstrapTokenAuthenticator(
                 && !ObjectMeta.of(secret).isTerminating()
                 && isSame(SecretData.get(secret, "token-secret"), value)
                 && SecretData.get(secret, "token-id").equals(id)
-                && !isExpired(secret)
+                && clock.instant().isBefore(expiry(secret))
                 && SecretData.get(secret, "usage-bootstrap-authentication").equals("true");
     }
 
@@ -68,11 +70,11 @@ public record BootstrapTokenAuthenticator(
     }
 
     /// A token whose expiry time can't be read has expired.
-    private boolean isExpired(ObjectNode secret) {
+    private static Instant expiry(ObjectNode secret) {
         String expiration = SecretData.get(secret, EXPIRATION);
-        Instant now = clock.instant();
-        return !expiration.isEmpty()
-                && KubernetesTime.parse(expiration).filter(now::isBefore).isEmpty();
+        return expiration.isEmpty()
+                ? Instant.MAX
+                : KubernetesTime.parse(expiration).orElse(Instant.MIN);
     }
 
     /// The groups of a token, sorted; empty if one of them is not for bootstrappers.

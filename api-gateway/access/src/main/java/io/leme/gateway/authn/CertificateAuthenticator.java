@@ -69,12 +69,12 @@ public final class CertificateAuthenticator implements Authenticator {
         Map<List<X509Certificate>, Known> cache = known;
         try {
             ClientAuthorities.Holder holder = authorities.verify(chain, now);
-            AuthenticationResult verdict = user(holder.subject(), chain);
+            Instant end = holder.notAfter();
+            AuthenticationResult verdict = user(holder.subject(), chain, end);
             if (cache.size() >= MAX_CACHED) {
                 cache.clear();
             }
             Instant soon = now.plus(CACHE_DURATION);
-            Instant end = holder.notAfter();
             cache.put(chain, new Known(verdict, now, soon.isBefore(end) ? soon : end));
             return verdict;
         } catch (GeneralSecurityException e) {
@@ -83,7 +83,8 @@ public final class CertificateAuthenticator implements Authenticator {
         }
     }
 
-    private AuthenticationResult user(CertificateSubject subject, List<X509Certificate> chain)
+    private AuthenticationResult user(
+            CertificateSubject subject, List<X509Certificate> chain, Instant expires)
             throws GeneralSecurityException {
         if (subject.commonName().isEmpty()) {
             return new AuthenticationResult.Absent();
@@ -99,6 +100,7 @@ public final class CertificateAuthenticator implements Authenticator {
                 User.authenticated(subject.commonName(), uid, subject.organizations())
                         .with(Map.of("authentication.kubernetes.io/credential-id", credential)),
                 List.of(),
-                revocations.of(chain));
+                revocations.of(chain),
+                expires);
     }
 }

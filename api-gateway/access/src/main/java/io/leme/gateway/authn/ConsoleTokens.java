@@ -108,7 +108,8 @@ public final class ConsoleTokens {
     private synchronized AuthenticationResult authenticate(String token) {
         return valid(sessions.get(Digests.sha256Hex(token)))
                 .<AuthenticationResult>map(grant ->
-                        new AuthenticationResult.Known(grant.user(), List.of(), grant.revocation()))
+                        new AuthenticationResult.Known(
+                                grant.user(), List.of(), grant.revocation(), grant.expires()))
                 .orElse(AuthenticationResult.INVALID_TOKEN);
     }
 

@@ -1,6 +1,7 @@
 package io.leme.gateway.authn;
 
 import io.leme.machinery.meta.User;
+import java.time.Instant;
 import java.util.List;
 
 /// Takes the user from the request headers if the caller has a front proxy's certificate.
@@ -21,16 +22,17 @@ public record FrontProxyAuthenticator(CertificateAuthenticator proxies, List<Str
         User user = credentials.proxiedUser().get();
         AuthenticationResult proxy = proxies.authenticate(credentials);
         return switch (proxy) {
-            case AuthenticationResult.Known(User holder, _, _) -> believe(holder.name(), user);
+            case AuthenticationResult.Known(User holder, _, _, Instant expires) ->
+                    believe(holder.name(), user, expires);
             // The certificate is valid, but has no common name.
-            case AuthenticationResult.Absent _ -> believe("", user);
+            case AuthenticationResult.Absent _ -> believe("", user, Instant.MAX);
             case AuthenticationResult.Refused _, AuthenticationResult.AnonymousOn _ -> proxy;
         };
     }
 
-    private AuthenticationResult believe(String commonName, User user) {
+    private AuthenticationResult believe(String commonName, User user, Instant expires) {
         return allowedNames.isEmpty() || allowedNames.contains(commonName)
-                ? new AuthenticationResult.Known(user)
+                ? new AuthenticationResult.Known(user, List.of(), expires)
                 : new AuthenticationResult.Refused(
                         "x509: subject with cn=" + commonName + " is not in the allowed list");
     }

@@ -162,7 +162,8 @@ public final class ServiceAccountTokens implements Authenticator {
                             ? new SecretTokens(subjects.objects(), clock, scope.lookup())
                                     .user(token, payload.get())
                             : boundUser(payload.get());
-            return new AuthenticationResult.Known(user, audiences);
+            return new AuthenticationResult.Known(
+                    user, audiences, TokenClaims.expiry(payload.get(), LEEWAY_SECONDS));
         } catch (AccessRuleException e) {
             return new AuthenticationResult.Refused(String.valueOf(e.getMessage()));
         }
@@ -237,7 +238,7 @@ public final class ServiceAccountTokens implements Authenticator {
         if (TokenClaims.time(payload, "nbf").orElse(now) > now + LEEWAY_SECONDS) {
             throw new AccessRuleException("service account token is not valid yet");
         }
-        if (TokenClaims.time(payload, "exp").orElse(now) <= now - LEEWAY_SECONDS) {
+        if (TokenClaims.expiry(payload, LEEWAY_SECONDS).getEpochSecond() <= now) {
             throw new AccessRuleException("service account token has expired");
         }
         if (TokenClaims.time(payload, "iat").orElse(now) > now + LEEWAY_SECONDS) {

@@ -1,6 +1,7 @@
 package io.leme.gateway.authn;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -34,5 +35,13 @@ public final class TokenClaims {
             throw new AccessRuleException("the claim " + name + " must be a number");
         }
         return Optional.of((long) claim.asDouble());
+    }
+
+    /// When a token stops being valid; [Instant#MAX] if it has no claim `exp`.
+    public static Instant expiry(JsonNode payload, long leewaySeconds) throws AccessRuleException {
+        long last = Instant.MAX.getEpochSecond() - leewaySeconds;
+        return time(payload, "exp")
+                .map(exp -> Instant.ofEpochSecond(Math.clamp(exp, 0, last) + leewaySeconds))
+                .orElse(Instant.MAX);
     }
 }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,7 +99,8 @@ public final class TokenFileAuthenticator implements Authenticator {
         User user = userByDigest.get(digest);
         return user == null
                 ? AuthenticationResult.INVALID_TOKEN
-                : new AuthenticationResult.Known(user, audiences, check.apply(digest, user));
+                : new AuthenticationResult.Known(
+                        user, audiences, check.apply(digest, user), Instant.MAX);
     }
 
     boolean grants(String digest, User user) {

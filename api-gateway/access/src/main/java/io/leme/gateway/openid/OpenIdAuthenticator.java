@@ -71,7 +71,8 @@ public final class OpenIdAuthenticator implements Authenticator {
                 return new AuthenticationResult.Absent();
             }
             requireTimely(payload.get());
-            return new AuthenticationResult.Known(claims.user(payload.get()), audiences);
+            return new AuthenticationResult.Known(
+                    claims.user(payload.get()), audiences, TokenClaims.expiry(payload.get(), 0));
         } catch (AccessRuleException e) {
             return new AuthenticationResult.Refused("oidc: " + e.getMessage());
         }

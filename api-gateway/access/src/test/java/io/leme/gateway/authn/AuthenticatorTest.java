@@ -55,7 +55,11 @@ class AuthenticatorTest {
                         "leme-admin", "", List.of("system:masters", "ops", "system:authenticated"));
 
         assertThat(byCertificate(NOW).authenticate(shown))
-                .isEqualTo(new AuthenticationResult.Known(admin.with(credentialId(shown))));
+                .isEqualTo(
+                        new AuthenticationResult.Known(
+                                admin.with(credentialId(shown)),
+                                List.of(),
+                                shown.certificates().getFirst().getNotAfter().toInstant()));
     }
 
     /// `X509SHA256=` and the fingerprint that openssl prints.
@@ -90,7 +94,11 @@ class AuthenticatorTest {
         var shown = new Credentials(List.of(certificate), Optional.empty());
         var jane = new User("jane", "", List.of("dev", "ops", "system:authenticated"));
         assertThat(byCertificate(NOW).authenticate(shown))
-                .isEqualTo(new AuthenticationResult.Known(jane.with(credentialId(shown))));
+                .isEqualTo(
+                        new AuthenticationResult.Known(
+                                jane.with(credentialId(shown)),
+                                List.of(),
+                                shown.certificates().getFirst().getNotAfter().toInstant()));
     }
 
     @Test

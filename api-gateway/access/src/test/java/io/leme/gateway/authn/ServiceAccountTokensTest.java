@@ -49,7 +49,8 @@ class ServiceAccountTokensTest {
                                                 "system:serviceaccounts:team",
                                                 "system:authenticated"),
                                         new TreeMap<>(Map.of(CREDENTIAL_ID, List.of("JTI=" + ID)))),
-                                TokenScope.STANDARD.audiences()));
+                                TokenScope.STANDARD.audiences(),
+                                NOW.plusSeconds(660)));
     }
 
     @ParameterizedTest

@@ -81,7 +81,8 @@ class OpenIdAuthenticatorTest {
                                                 "",
                                                 List.of("g:dev", "g:ops", "system:authenticated"))
                                         .with(Map.of(CREDENTIAL_ID, List.of("JTI=t1"))),
-                                TokenScope.STANDARD.audiences()));
+                                TokenScope.STANDARD.audiences(),
+                                Instant.ofEpochSecond(payload().path("exp").asLong())));
     }
 
     @ParameterizedTest

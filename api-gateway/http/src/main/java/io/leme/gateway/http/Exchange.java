@@ -9,6 +9,7 @@ import io.leme.gateway.http.request.RequestInfo;
 import io.leme.gateway.registry.Resource;
 import io.leme.machinery.meta.User;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -39,6 +40,7 @@ public final class Exchange {
     private @Nullable RequestInfo info;
     private User user = User.ANONYMOUS;
     private RevocationCheck revocation = RevocationCheck.NONE;
+    private Instant expiry = Instant.MAX;
     private @Nullable User impersonator;
     private @Nullable UnaryOperator<Resource> resourceDecorator;
     private boolean served;
@@ -86,6 +88,15 @@ public final class Exchange {
 
     public void setRevocation(RevocationCheck check) {
         revocation = check;
+    }
+
+    /// When the caller's credentials end by themselves.
+    public Instant expiry() {
+        return expiry;
+    }
+
+    public void setExpiry(Instant time) {
+        expiry = time;
     }
 
     /// The caller that impersonates [#user]; empty without impersonation.

@@ -114,7 +114,7 @@ public final class Reviews {
                                 new Credentials(
                                         List.of(), token, TextList.of(spec.path("audiences"))));
         ObjectNode status = review.putObject("status");
-        if (result instanceof AuthenticationResult.Known(User user, List<String> audiences, _)) {
+        if (result instanceof AuthenticationResult.Known(User user, List<String> audiences, _, _)) {
             status.put("authenticated", true);
             user.writeTo(status.putObject("user"));
             audiences.forEach(status.putArray("audiences")::add);

@@ -35,9 +35,10 @@ record AuthenticationFilter(Authenticator authenticator) implements Filter {
     @Override
     public Reply handle(Exchange exchange, Handler next) {
         switch (authenticate(exchange)) {
-            case AuthenticationResult.Known(var user, _, var revocation) -> {
+            case AuthenticationResult.Known(var user, _, var revocation, var expires) -> {
                 requireNotRevoked(exchange, revocation);
                 exchange.setUser(user);
+                exchange.setExpiry(expires);
             }
             case AuthenticationResult.Absent _ when isOpen(exchange) -> {}
             case AuthenticationResult.AnonymousOn(var paths)
@@ -81,7 +82,7 @@ record AuthenticationFilter(Authenticator authenticator) implements Filter {
             exchange.warn(SPACE_WARNING);
         }
         AuthenticationResult result = authenticate(request.credentials());
-        if (result instanceof AuthenticationResult.Known(var user, _, _)
+        if (result instanceof AuthenticationResult.Known(var user, _, _, _)
                 && !user.equals(User.ANONYMOUS)) {
             return result;
         }

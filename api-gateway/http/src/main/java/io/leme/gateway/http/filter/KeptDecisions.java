@@ -14,6 +14,7 @@ import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
 import io.leme.machinery.meta.status.ApiException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,8 +29,8 @@ import java.util.function.LongSupplier;
 ///
 /// Threads: any.
 public final class KeptDecisions {
-    /// Bounds all that ends a decision without a notice: the expiry of a credential, the deletion
-    /// of what a token is bound to, and a change of keys, authorities or flow schemas.
+    /// Bounds all that ends a decision without a notice: the deletion of what a token is bound to,
+    /// and a change of keys, authorities or flow schemas.
     public static final Duration LIFETIME = Duration.ofSeconds(1);
 
     private final HandlerChain.Parts parts;
@@ -87,6 +88,7 @@ public final class KeptDecisions {
         private final RequestMeters ofName;
         private final RequestMeters ofMany;
         private final long decidedNanos;
+        private final long lifetimeNanos;
         private final long version;
 
         private Permit(Exchange allowed, RequestInfo.OfResource info, long nanos, long version) {
@@ -97,6 +99,11 @@ public final class KeptDecisions {
             this.ofName = metrics.of(MetricsFilter.labels(info, true));
             this.ofMany = metrics.of(MetricsFilter.labels(info, false));
             this.decidedNanos = nanos;
+            Instant now = parts.clock().instant();
+            this.lifetimeNanos =
+                    allowed.expiry().isBefore(now.plus(LIFETIME))
+                            ? Duration.between(now, allowed.expiry()).toNanos()
+                            : LIFETIME.toNanos();
             this.version = version;
         }
 
@@ -110,7 +117,7 @@ public final class KeptDecisions {
 
         /// Has to be asked for each request, when it has its seat. Never waits.
         public boolean holds() {
-            return nanoTime.getAsLong() - decidedNanos < LIFETIME.toNanos()
+            return nanoTime.getAsLong() - decidedNanos < lifetimeNanos
                     && changes.getAsLong() == version
                     && revocation.status() == RevocationCheck.Status.GOOD
                     && parts.rules().isFresh();

@@ -19,6 +19,7 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,7 @@ class KeptDecisionsTest {
     private final AtomicLong changes = new AtomicLong();
     private final RequestMetrics metrics = new RequestMetrics(nanos::get);
     private RevocationCheck.Status status = RevocationCheck.Status.GOOD;
+    private Instant expires = Instant.MAX;
     private Runnable whileDeciding = () -> {};
 
     @AutoClose
@@ -68,13 +70,14 @@ class KeptDecisionsTest {
                                     new AuthenticationResult.Known(
                                             User.authenticated("jane", "", List.of()),
                                             List.of(),
-                                            () -> status),
+                                            () -> status,
+                                            expires),
                             authorizer,
                             rules,
                             new InFlightLimits(1, 1),
                             AuditTrail.NONE,
                             deadlines,
-                            InstantSource.system()),
+                            InstantSource.fixed(Instant.EPOCH)),
                     Features.STANDARD,
                     metrics,
                     changes::get,
@@ -118,6 +121,17 @@ class KeptDecisionsTest {
 
         nanos.addAndGet(KeptDecisions.LIFETIME.toNanos());
 
+        assertThat(permit.holds()).isFalse();
+    }
+
+    @Test
+    void aPermitEndsWhenItsCredentialExpires() {
+        expires = Instant.EPOCH.plusNanos(100);
+        KeptDecisions.Permit permit = permit();
+
+        nanos.addAndGet(99);
+        assertThat(permit.holds()).isTrue();
+        nanos.incrementAndGet();
         assertThat(permit.holds()).isFalse();
     }
 

@@ -20,7 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
@@ -134,7 +136,8 @@ final class KnownCallers {
         if (decisions.canDecide() && introductions.tryAcquire()) {
             Thread.startVirtualThread(() -> {
                 try {
-                    decide(head).ifPresent(rights -> callers.put(head, new Caller(head, rights)));
+                    decide(head, VERBS)
+                            .ifPresent(rights -> callers.put(head, new Caller(head, rights)));
                 } finally {
                     introductions.release();
                 }
@@ -143,7 +146,7 @@ final class KnownCallers {
     }
 
     /// @return empty without valid credentials
-    private Optional<Rights> decide(CallHead head) {
+    private Optional<Rights> decide(CallHead head, List<KeyRight> verbs) {
         long nanos = nanoTime.getAsLong();
         Request received = front.apply(head.request("/etcdserverpb.KV/Txn", "a gRPC call"));
         EtcdLogin login = EtcdLogin.of(received);
@@ -157,7 +160,7 @@ final class KnownCallers {
             }
             String namespace = login.namespaceOf(received, user);
             for (KeyRight verb :
-                    NameRules.dnsLabel(namespace).isEmpty() ? VERBS : List.<KeyRight>of()) {
+                    NameRules.dnsLabel(namespace).isEmpty() ? verbs : List.<KeyRight>of()) {
                 decisions
                         .decide(request, verb.info(request.path(), namespace, false))
                         .ifPresent(permit -> permits.put(verb.verb(), permit));
@@ -176,6 +179,7 @@ final class KnownCallers {
     /// The calls with one head.
     final class Caller {
         private final CallHead head;
+        private final Set<String> usedVerbs = ConcurrentHashMap.newKeySet();
         private volatile Rights rights;
         private CompletableFuture<?> renewal = CompletableFuture.completedFuture(true);
 
@@ -188,13 +192,27 @@ final class KnownCallers {
             return rights;
         }
 
+        /// Has the verbs of a call included in the renewals.
+        void note(List<KeyRight> needed) {
+            for (KeyRight each : needed) {
+                usedVerbs.add(each.verb());
+            }
+        }
+
+        /// The calls of a caller without permits are not seen, so nothing is known of its verbs.
+        private List<KeyRight> verbs() {
+            return rights.permits().isEmpty() || usedVerbs.isEmpty()
+                    ? VERBS
+                    : VERBS.stream().filter(each -> usedVerbs.contains(each.verb())).toList();
+        }
+
         /// Decides again, unless that is under way or would have to wait for the store.
         synchronized CompletableFuture<?> renew() {
             if (renewal.isDone() && decisions.canDecide()) {
                 renewal =
                         CompletableFuture.runAsync(
                                 () ->
-                                        decide(head)
+                                        decide(head, verbs())
                                                 .ifPresentOrElse(
                                                         decided -> {
                                                             rights = decided;

@@ -55,6 +55,7 @@ final class LoopWork implements LoopCalls.Work {
             call.passOn();
             return;
         }
+        caller.note(request.rights());
         KnownCallers.Rights rights = caller.rights();
         KeyRight first = request.rights().getFirst();
         KeptDecisions.Permit permit = rights.permits().get(first.verb());

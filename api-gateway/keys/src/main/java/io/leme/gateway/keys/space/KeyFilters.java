@@ -63,7 +63,8 @@ public final class KeyFilters {
     /// The user of valid credentials. It decides nothing: the filters authenticate again.
     public Optional<User> identify(Request request) {
         return authenticator.authenticate(request.credentials())
-                                instanceof AuthenticationResult.Known(var user, _, var revocation)
+                                instanceof
+                                AuthenticationResult.Known(var user, _, var revocation, _)
                         && revocation.status() == RevocationCheck.Status.GOOD
                         && !user.equals(User.ANONYMOUS)
                 ? Optional.of(user)
