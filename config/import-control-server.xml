@@ -324,6 +324,8 @@
     <subpackage name="etcd">
       <allow pkg="io.grpc" exact-match="true"/>
       <allow pkg="io.leme.client"/>
+      <allow class="com.google.protobuf.CodedInputStream"/>
+      <allow class="io.leme.wire.rpc.ResponseHeader"/>
       <allow class="io.leme.wire.rpc.WatchGrpc"/>
       <allow class="io.leme.gateway.config.HistoryRetention"/>
       <allow pkg="io.leme.gateway.storage.etcd"/>

@@ -43,6 +43,8 @@ import io.leme.wire.rpc.WatchProgressRequest;
 import io.leme.wire.rpc.WatchRequest;
 import io.leme.wire.rpc.WatchResponse;
 import io.leme.wire.space.Amounts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,6 +54,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -65,6 +68,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("server")
 class LaggingKeySpaceTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("a");
+    private static final WatchRequest PROGRESS =
+            WatchRequest.newBuilder()
+                    .setProgressRequest(WatchProgressRequest.getDefaultInstance())
+                    .build();
 
     @TempDir static Path folder;
     @AutoClose private static TestStore store;
@@ -72,6 +79,7 @@ class LaggingKeySpaceTest {
     private final String prefix = "/" + UUID.randomUUID();
     private final AtomicLong oldest = new AtomicLong();
     private volatile boolean unreachable;
+    private volatile LemeClient objects = store.client();
     private final MemoryBudget memory = new MemoryBudget(32 << 20, System::nanoTime);
     private final ResourceCatalog catalog =
             new ResourceCatalog(List.of(stored("namespaces"), stored("resourcequotas")));
@@ -209,6 +217,61 @@ class LaggingKeySpaceTest {
     }
 
     @Test
+    void theStoreSearchesAtMostAMillionRevisionsBeforeTheWindow() throws Exception {
+        long start = run(Operations.put(KEY, KEY, 0)).revision() + 1;
+        run(Operations.put(KEY.concat(KEY), KEY, 0));
+
+        for (long hidden : List.of(1_000_000L, 1_000_001L)) {
+            oldest.set(start + hidden);
+            try (OpenCall call = spaces.with("team", keys -> keys.open(caller()))) {
+                var stream =
+                        watch(
+                                call,
+                                WatchCreateRequest.newBuilder()
+                                        .setKey(KEY)
+                                        .setStartRevision(start));
+                List<WatchResponse> responses = List.of();
+                while (responses.isEmpty()) {
+                    stream.send(PROGRESS);
+                    responses = stream.await(Duration.ofMillis(20));
+                }
+                assertThat(responses.getFirst().getCompactRevision())
+                        .isEqualTo(hidden > 1_000_000 ? oldest.get() : 0);
+            }
+        }
+    }
+
+    @Test
+    void aWatchStartsInTheNamespaceThatHasTheNameNow() {
+        run(Operations.put(KEY, KEY, 0));
+        createNamespace("second-uid");
+
+        try (OpenCall stale = spaces.with("team", keys -> keys.open(caller()))) {
+            assertThatThrownBy(() -> stale.startWatch(ResponseHeader.getDefaultInstance()))
+                    .hasMessage("namespaces \"team\" not found");
+        }
+    }
+
+    /// To a member that lags, a deletion before the call looks like one after its start.
+    @Test
+    void aWatcherGetsNoEventUntilAQuorumHasConfirmedItsNamespace() throws Exception {
+        long written = run(Operations.put(KEY, KEY, 0)).revision();
+        try (OpenCall first = spaces.with("team", keys -> keys.open(caller()));
+                OpenCall second = spaces.with("team", keys -> keys.open(caller()))) {
+            KeyWatchStream held = unconfirmed(first, everything());
+            KeyWatchStream confirmed = watch(second, everything());
+            run(Operations.put(KEY, KEY, 0));
+            assertThat(revisions(next(confirmed))).containsExactly(written + 1);
+            assertThat(held.take()).isEmpty();
+
+            createNamespace("second-uid");
+
+            assertThatThrownBy(held::confirmNamespace)
+                    .hasMessage("the keys of namespace team have ended");
+        }
+    }
+
+    @Test
     void aWatcherIsCreatedThoughItsFirstStreamsFail() throws Exception {
         var failures = new AtomicLong(2);
         try (var absent =
@@ -222,7 +285,7 @@ class LaggingKeySpaceTest {
                                     .open(space, listener);
             try (KeySpaces own = spacesOn(store.client(), returning);
                     OpenCall call = own.with("team", keys -> keys.open(caller()))) {
-                assertThat(call.watch(everything().build()).awaitCreated().getCreated()).isTrue();
+                assertThat(watch(call, everything()).failure()).isEmpty();
             }
         }
     }
@@ -234,10 +297,7 @@ class LaggingKeySpaceTest {
             long revision = store.client().kv().put(utf8("elsewhere"), utf8("")).revision();
 
             assertEventually(() -> {
-                stream.send(
-                        WatchRequest.newBuilder()
-                                .setProgressRequest(WatchProgressRequest.getDefaultInstance())
-                                .build());
+                stream.send(PROGRESS);
                 assertThat(next(stream).getHeader().getRevision()).isEqualTo(revision);
             });
         }
@@ -302,34 +362,62 @@ class LaggingKeySpaceTest {
         }
     }
 
-    @Test
-    void watchersOfAStoreThatHasGoneBackHaveToListAgain(@TempDir Path folders) throws Exception {
+    /// The image is taken while the stream is open, so only a later response contradicts it.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCallResumesAfterARestartButNotInAnotherHistory(boolean goesBack, @TempDir Path folders)
+            throws Exception {
         String url = "http://127.0.0.1:" + ServerPorts.next();
-        String[] flags = {"--listen-client-urls=" + url, "--advertise-client-urls=" + url};
-        var namespace = utf8(prefix + "/namespaces/team");
-        long version = store.client().kv().get(namespace).first().orElseThrow().modRevision();
+        String peer = "http://127.0.0.1:" + ServerPorts.next();
+        String[] flags = {
+            "--listen-client-urls=" + url,
+            "--advertise-client-urls=" + url,
+            "--listen-peer-urls=" + peer,
+            "--initial-advertise-peer-urls=" + peer,
+            "--initial-cluster=test=" + peer
+        };
+        Path disk = folders.resolve("disk");
+        Path image = folders.resolve("image");
+        var stored = utf8("/kv" + prefix + "/first-uid/k/a");
         try (var client = LemeClient.builder().endpoints(url).build();
                 KeySpaces own = spacesOn(client)) {
+            objects = client;
+            try (var _ = new TestStore(disk, flags)) {
+                client.kv().put(utf8(prefix + "/namespaces/team"), utf8("first-uid"));
+            }
             OpenCall call;
-            try (var _ = new TestStore(folders.resolve("first"), flags)) {
-                client.kv().put(namespace, utf8(""));
+            long seen;
+            try (var second = new TestStore(disk, flags)) {
+                second.client().kv().put(stored, utf8("in both"));
                 call = own.with("team", keys -> keys.open(caller()));
-                // Watchers of one stream are created in order, so the gateway's own exists then.
-                client.watches().watch(KeyRange.single(utf8("any")), _ -> {}).created().get();
+                KeyWatchStream stream = watch(call, everything());
+                copy(disk, image);
+                seen = second.client().kv().put(stored, utf8("not in the image")).revision();
+                assertThat(revisions(next(stream))).containsExactly(seen);
             }
 
-            try (var emptied = new TestStore(folders.resolve("second"), flags)) {
-                assertEventually(() ->
-                        assertThatThrownBy(call::check).hasMessageContaining("has gone back"));
-                // The store gets the namespace at the version that the catalog has.
-                for (long revision = 1; revision < version; ) {
-                    revision = emptied.client().kv().put(namespace, utf8("")).revision();
+            try (var third = new TestStore(goesBack ? image : disk, flags)) {
+                third.client().kv().put(stored, utf8("later"));
+                long last = third.client().kv().put(stored, utf8("later")).revision();
+                var resumed = everything().setStartRevision(seen + 1);
+                if (!goesBack) {
+                    assertThat(revisions(next(watch(call, resumed)))).startsWith(seen + 1);
+                    return;
                 }
+                assertThatThrownBy(() -> watch(call, resumed)).hasMessageContaining("gone back");
                 try (OpenCall again = own.with("team", keys -> keys.open(caller()))) {
-                    assertThatThrownBy(
-                                    () -> watch(again, everything().setStartRevision(version + 2)))
-                            .hasMessageContaining("has gone back");
+                    assertThatThrownBy(() -> watch(again, everything().setStartRevision(last + 2)))
+                            .hasMessageContaining("gone back");
+                    assertThat(revisions(next(watch(again, resumed)))).containsExactly(last);
                 }
+            }
+        }
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
             }
         }
     }
@@ -399,7 +487,7 @@ class LaggingKeySpaceTest {
     }
 
     private StoredUids stored(String plural) {
-        return new StoredUids(plural, store.client(), prefix, () -> unreachable);
+        return new StoredUids(plural, () -> objects, prefix, () -> unreachable);
     }
 
     private void putLargeKeys() {
@@ -446,7 +534,14 @@ class LaggingKeySpaceTest {
 
     private static KeyWatchStream watch(OpenCall call, WatchCreateRequest.Builder create)
             throws InterruptedException {
-        KeyWatchStream stream = call.watch(ResponseHeader.getDefaultInstance());
+        KeyWatchStream stream = unconfirmed(call, create);
+        stream.confirmNamespace();
+        return stream;
+    }
+
+    private static KeyWatchStream unconfirmed(OpenCall call, WatchCreateRequest.Builder create)
+            throws InterruptedException {
+        KeyWatchStream stream = call.startWatch(ResponseHeader.getDefaultInstance());
         stream.send(WatchRequest.newBuilder().setCreateRequest(create).build());
         assertThat(stream.awaitCreated().getCreated()).isTrue();
         return stream;

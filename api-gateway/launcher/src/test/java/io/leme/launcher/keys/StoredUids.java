@@ -18,15 +18,17 @@ import io.leme.machinery.meta.status.StatusReason;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /// Objects that have only the UID which is their value in the store.
 final class StoredUids implements Resource {
     private final ResourceDefinition definition;
-    private final LemeClient store;
+    private final Supplier<LemeClient> store;
     private final String prefix;
     private final BooleanSupplier unreachable;
 
-    StoredUids(String plural, LemeClient store, String prefix, BooleanSupplier unreachable) {
+    StoredUids(
+            String plural, Supplier<LemeClient> store, String prefix, BooleanSupplier unreachable) {
         this.store = store;
         this.prefix = prefix;
         this.unreachable = unreachable;
@@ -45,7 +47,8 @@ final class StoredUids implements Resource {
             throw ApiErrors.of(StatusReason.SERVER_TIMEOUT, "could not be completed");
         }
         var kv =
-                store.kv()
+                store.get()
+                        .kv()
                         .get(utf8(prefix + "/namespaces/" + name.name()))
                         .first()
                         .orElseThrow(() ->

@@ -25,7 +25,12 @@ public interface SpaceWatches {
 
     /// Is called by a thread of the network or of the store, and must not block.
     interface Listener {
-        /// Only a store that has confirmed the space gets this far.
+        /// The store has confirmed the space. No response precedes this.
+        ///
+        /// @param rewinds how often the store has contradicted what earlier streams have seen, as
+        ///   after a return to an older image of its disks
+        void onStart(int rewinds);
+
         void onResponse(byte[] response);
 
         /// @param failure of the store's client

@@ -1,5 +1,6 @@
 package io.leme.gateway.storage.etcd;
 
+import com.google.protobuf.CodedInputStream;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.KnownLength;
@@ -14,7 +15,9 @@ import io.leme.client.grpc.channel.OpenCalls;
 import io.leme.client.grpc.channel.RequireLeaderHeader;
 import io.leme.client.grpc.channel.StoreExceptions;
 import io.leme.client.grpc.stream.GrpcWatches;
+import io.leme.client.grpc.stream.SeenHistory;
 import io.leme.gateway.storage.SpaceWatches;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchGrpc;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -32,6 +35,8 @@ public final class GrpcSpaceWatches implements SpaceWatches {
     private static final Status UNCONFIRMED =
             Status.UNAVAILABLE.withDescription(
                     "etcdserver: the store does not know key spaces; upgrade it");
+    private static final Status OVERTAKEN =
+            Status.UNAVAILABLE.withDescription("another stream has found another history");
     private static final MethodDescriptor<byte[], byte[]> WATCH =
             WatchGrpc.getWatchMethod().toBuilder(new Unparsed(), new Unparsed()).build();
 
@@ -39,6 +44,11 @@ public final class GrpcSpaceWatches implements SpaceWatches {
     private static final CallOptions DIRECT = CallOptions.DEFAULT.withExecutor(Runnable::run);
 
     private final EndpointPool members;
+
+    /// Of all streams together. Its monitor guards `rewinds` too.
+    private final SeenHistory seen = new SeenHistory();
+
+    private int rewinds;
 
     public GrpcSpaceWatches(LemeClient client) {
         this.members = ((GrpcWatches) client.watches()).context().pool();
@@ -61,7 +71,9 @@ public final class GrpcSpaceWatches implements SpaceWatches {
 
         private final Semaphore changed = new Semaphore(0);
         private final AtomicBoolean ended = new AtomicBoolean();
-        private boolean confirmed;
+
+        /// Tells whether this stream still belongs to the history that is `seen`.
+        private int knownRewinds;
 
         SpaceCall(EndpointChannel member, Listener listener) {
             this.member = member;
@@ -72,6 +84,10 @@ public final class GrpcSpaceWatches implements SpaceWatches {
         void start(byte[] space) {
             Metadata headers = RequireLeaderHeader.create();
             headers.put(SPACE, space);
+            synchronized (seen) {
+                var _ = seen.addTo(headers);
+                knownRewinds = rewinds;
+            }
             synchronized (call) {
                 member.calls().add(this);
                 call.start(this, headers);
@@ -114,17 +130,38 @@ public final class GrpcSpaceWatches implements SpaceWatches {
 
         @Override
         public void onHeaders(Metadata headers) {
-            confirmed = headers.containsKey(CONFIRMATION);
+            if (!headers.containsKey(CONFIRMATION)) {
+                // A store that has ignored the space would show stored keys and lease IDs.
+                fail(UNCONFIRMED);
+            } else if (noteLineage(headers)) {
+                listener.onStart(knownRewinds);
+            } else {
+                fail(OVERTAKEN);
+            }
         }
 
-        /// A store that has ignored the space would show stored keys and lease IDs.
+        /// @return false if the store has answered about a history that is no longer `seen`
+        private boolean noteLineage(Metadata headers) {
+            synchronized (seen) {
+                if (knownRewinds == rewinds && seen.onHeaders(headers)) {
+                    knownRewinds = ++rewinds;
+                }
+                return knownRewinds == rewinds;
+            }
+        }
+
         @Override
         public void onMessage(byte[] response) {
-            if (!confirmed) {
-                fail(UNCONFIRMED);
-            } else if (!ended.get()) {
-                listener.onResponse(response);
+            if (ended.get()) {
+                return;
             }
+            ResponseHeader header = headerOf(response);
+            synchronized (seen) {
+                if (knownRewinds == rewinds) {
+                    seen.onResponse(header);
+                }
+            }
+            listener.onResponse(response);
         }
 
         @Override
@@ -158,6 +195,19 @@ public final class GrpcSpaceWatches implements SpaceWatches {
                 call.cancel("the stream has ended", null);
             }
             return true;
+        }
+    }
+
+    /// The header of a response with the store's own term, as `lemepb.SpaceStream` describes it.
+    private static ResponseHeader headerOf(byte[] response) {
+        try {
+            var fields = CodedInputStream.newInstance(response);
+            int _ = fields.readTag();
+            byte[] header = fields.readByteArray();
+            long term = CodedInputStream.newInstance(header, 1, header.length - 1).readUInt64();
+            return ResponseHeader.newBuilder().mergeFrom(header).setRaftTerm(term).build();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

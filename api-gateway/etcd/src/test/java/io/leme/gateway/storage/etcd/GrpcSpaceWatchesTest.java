@@ -27,6 +27,11 @@ class GrpcSpaceWatchesTest {
             var listener =
                     new SpaceWatches.Listener() {
                         @Override
+                        public void onStart(int rewinds) {
+                            first.complete("a start");
+                        }
+
+                        @Override
                         public void onResponse(byte[] response) {
                             first.complete("a response");
                         }

@@ -34,17 +34,22 @@ final class GrpcWatchStream implements Reply.Source, Reply.NonBlockingSource {
     }
 
     static Reply open(GatewayHeaders headers, NamespaceKeys keys, KeyCaller caller) {
-        // The read waits for a store that is away, and finds a namespace that was made again.
-        var header = headers.at(keys.revision());
+        var header = headers.at(0);
         OpenCall call = keys.open(caller);
-        var stream = new GrpcWatchStream(call, call.closeOnFailure(() -> call.watch(header)));
+        var stream = new GrpcWatchStream(call, call.closeOnFailure(() -> call.startWatch(header)));
         stream.reader.start();
         return new Reply.Stream(Reply.OK, List.of(GrpcReplies.CONTENT_TYPE), stream);
     }
 
     private void read() {
         try {
-            GrpcInbound.read(call, WatchRequest.parser(), store::send);
+            GrpcInbound.read(
+                    call,
+                    WatchRequest.parser(),
+                    request -> {
+                        store.send(request);
+                        store.confirmNamespace();
+                    });
         } catch (StoreException | ApiException e) {
             failure = e;
             call.wake();

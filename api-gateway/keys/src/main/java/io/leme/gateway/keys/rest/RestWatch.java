@@ -22,6 +22,7 @@ import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.GoText;
 import io.leme.wire.kv.Event;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchCreateRequest;
 import io.leme.wire.rpc.WatchProgressRequest;
 import io.leme.wire.rpc.WatchRequest;
@@ -68,6 +69,9 @@ final class RestWatch implements CallSource.Writer {
     private final List<Message> messages = new ArrayList<>();
     private KeyWatchStream store;
 
+    /// The highest revision that the store has reported.
+    private long storeRevision;
+
     /// Where a watch begins.
     ///
     /// @param revision the first; 0 for the next one of the store
@@ -83,10 +87,17 @@ final class RestWatch implements CallSource.Writer {
             throws InterruptedException {
         this.call = call;
         this.watcher = watcher;
-        this.store = call.watch(watcher.build());
+        this.store = watch(call, watcher);
         this.serverSent = serverSent;
         this.progress = progress;
         this.start = start;
+    }
+
+    private static KeyWatchStream watch(OpenCall call, WatchCreateRequest.Builder watcher)
+            throws InterruptedException {
+        KeyWatchStream stream = call.startWatch(ResponseHeader.getDefaultInstance());
+        stream.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
+        return stream;
     }
 
     /// The watcher exists when the client gets the header of the reply.
@@ -115,15 +126,17 @@ final class RestWatch implements CallSource.Writer {
                         .setRangeEnd(range.getRangeEnd())
                         .setStartRevision(start.revision())
                         .setPrevKv(target.flag("previous"));
-        // The read waits for a store that is away, and finds a namespace that was made again.
-        long _ = keys.revision();
         OpenCall call = keys.open(caller);
         return call.closeOnFailure(
                 () -> new RestWatch(call, create, serverSent, progress, start).reply());
     }
 
     private Reply reply() throws InterruptedException {
-        long revision = awaitCreated();
+        long revision = store.awaitCreated().getHeader().getRevision();
+        storeRevision = revision;
+        if (start.revision() == 0) {
+            watcher.setStartRevision(revision + 1);
+        }
         if (serverSent && start.revision() == 0) {
             addProgress(revision);
         } else if (!call.keys().isReadable(start.revision(), call.caller())) {
@@ -138,15 +151,6 @@ final class RestWatch implements CallSource.Writer {
         }
         return CallSource.stream(call, serverSent ? EVENT_STREAM : "application/x-ndjson", this)
                 .with("leme-revision", Long.toString(revision));
-    }
-
-    /// @return the revision of the store when it had the watcher
-    private long awaitCreated() throws InterruptedException {
-        WatchResponse created = store.awaitCreated();
-        if (watcher.getStartRevision() == 0) {
-            watcher.setStartRevision(created.getHeader().getRevision() + 1);
-        }
-        return created.getHeader().getRevision();
     }
 
     private static Position position(String lastId, long from) {
@@ -182,19 +186,20 @@ final class RestWatch implements CallSource.Writer {
 
     private void resume() throws InterruptedException {
         store.close();
-        try {
-            long _ = call.keys().revision();
-        } catch (ApiException failure) {
-            // A key space that ends while the read waits has a better reason.
-            call.check();
-            throw failure;
+        // A promoted standby has no lineage that would show this.
+        if (call.confirmNamespace() < storeRevision) {
+            throw KeyWatchStream.goneBack();
         }
-        store = call.watch(watcher.build());
-        long _ = awaitCreated();
+        store = watch(call, watcher);
     }
 
     private void receive(Duration longest) throws InterruptedException {
+        store.confirmNamespace();
         for (WatchResponse response : store.await(longest)) {
+            storeRevision = Math.max(storeRevision, response.getHeader().getRevision());
+            if (response.getCreated()) {
+                continue;
+            }
             if (response.getCanceled()) {
                 throw ApiErrors.expired(
                         "the events before revision %d are gone; list the keys again"

@@ -4,7 +4,6 @@ import io.leme.client.error.ErrorCode;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.codec.ApiObject;
-import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.machinery.workqueue.PeriodicTask;
@@ -28,7 +27,6 @@ public final class KeySpaces implements AutoCloseable {
     private final Map<String, InUse> spaces = new ConcurrentHashMap<>();
     private final PeriodicTask sweeps;
     private final PeriodicTask readings;
-    private final RewindWatch rewind;
 
     private static final class InUse {
         private final NamespaceKeys keys;
@@ -44,12 +42,6 @@ public final class KeySpaces implements AutoCloseable {
     public KeySpaces(SpaceContext context, Consumer<String> onChange) {
         this.context = context;
         this.onChange = onChange;
-        this.rewind =
-                new RewindWatch(
-                        context,
-                        () ->
-                                spaces.forEach(
-                                        (name, each) -> drop(name, each, RewindWatch.expired())));
         this.readings = PeriodicTask.start("key-usage", SWEEP_INTERVAL, this::readAgain);
         this.sweeps = PeriodicTask.start("key-spaces", SWEEP_INTERVAL, this::sweep);
     }
@@ -110,14 +102,9 @@ public final class KeySpaces implements AutoCloseable {
                         ErrorCode.UNIMPLEMENTED, "etcdserver: " + KeyErrors.NO_SPACES);
             }
             ApiObject namespace = context.namespace(name);
-            rewind.start();
             known =
                     spaces.computeIfAbsent(
-                            name,
-                            _ ->
-                                    new InUse(
-                                            new NamespaceKeys(context, namespace, rewind::hasSeen),
-                                            now));
+                            name, _ -> new InUse(new NamespaceKeys(context, namespace), now));
         }
         known.usedNanos = now;
         return known.keys;
@@ -133,11 +120,6 @@ public final class KeySpaces implements AutoCloseable {
             }
             each.keys.confirmCalls();
         });
-        if (spaces.isEmpty()) {
-            rewind.close();
-        } else {
-            rewind.start();
-        }
     }
 
     /// Apart from the sweeps, because it may wait for the store.
@@ -152,25 +134,15 @@ public final class KeySpaces implements AutoCloseable {
         });
     }
 
-    /// Another key space may have the name by now, which clients find when they come back.
     private void drop(String name, InUse space) {
-        drop(
-                name,
-                space,
-                ApiErrors.serviceUnavailable(
-                        "the keys of namespace %s have ended".formatted(name)));
-    }
-
-    private void drop(String name, InUse space, ApiException reason) {
         spaces.remove(name, space);
-        space.keys.end(reason);
+        space.keys.end();
     }
 
     @Override
     public void close() {
         sweeps.close();
         readings.close();
-        rewind.close();
         spaces.forEach(this::drop);
     }
 }

@@ -6,6 +6,7 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
 import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.gateway.storage.SpaceWatches;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
@@ -38,12 +39,13 @@ public final class KeyWatchStream implements AutoCloseable {
     /// The objects around a response.
     private static final int RESPONSE_BYTES = 64;
 
+    /// How far a watcher may start before the history that its caller can read. The store has to
+    /// search these revisions, to prove that the watcher has missed nothing there.
+    private static final long MAX_HIDDEN_REVISIONS = 1_000_000;
+
     private final OpenCall call;
     private final Reservation memory;
     private final SpaceWatches.Call store;
-
-    /// Responses that [#awaitFirst] has taken; only the taking thread has them.
-    private List<WatchResponse> early = List.of();
 
     private List<byte[]> queue = new ArrayList<>();
     private long queuedBytes;
@@ -53,9 +55,18 @@ public final class KeyWatchStream implements AutoCloseable {
 
     private long chargedBytes;
     private boolean closed;
+
+    /// Whether [#confirmNamespace] has yet to run; only the sending thread has it.
+    private boolean unconfirmed;
+
+    /// Whether it is left to [#confirmNamespace] to ask for the response after the next.
+    private boolean stopsAtNext;
+
+    private volatile boolean started;
+    private volatile boolean storeWentBack;
     private volatile @Nullable RuntimeException failure;
 
-    KeyWatchStream(OpenCall call, ResponseHeader header) {
+    KeyWatchStream(OpenCall call, ResponseHeader header, boolean confirmed) {
         SpaceContext context = call.keys().context();
         var space =
                 Space.newBuilder()
@@ -67,9 +78,35 @@ public final class KeyWatchStream implements AutoCloseable {
                                         .setMaxResponseBytes(
                                                 context.store().memory().totalBytes() / 16));
         this.call = call;
+        this.unconfirmed = !confirmed;
+        this.stopsAtNext = !confirmed;
         this.memory = call.newReservation();
         this.store = context.watches().open(space.build().toByteArray(), new Responses());
         store.requestResponse();
+    }
+
+    /// How a watcher ends whose revisions the store has lost.
+    public static ApiException goneBack() {
+        return ApiErrors.expired("the store has gone back; list the keys again");
+    }
+
+    /// @return false if the stream has failed before its start, or the time is over
+    boolean awaitStart(WaitLimit limit) throws InterruptedException {
+        while (!started && failure == null && !limit.isOver()) {
+            call.await(limit.left());
+        }
+        call.check();
+        return started;
+    }
+
+    /// Lets the responses after the first one come, which has no events. A member that lags may
+    /// still have a namespace that was deleted before the call began, so this reads linearizably.
+    public void confirmNamespace() {
+        if (unconfirmed) {
+            unconfirmed = false;
+            long _ = call.confirmNamespace();
+            store.requestResponse();
+        }
     }
 
     /// @param request of the namespace, without unknown fields
@@ -82,18 +119,6 @@ public final class KeyWatchStream implements AutoCloseable {
 
     private byte[] stored(WatchCreateRequest local) {
         NamespaceKeys keys = call.keys();
-        long start = local.getStartRevision();
-        if (keys.isLost(start)) {
-            throw RewindWatch.expired();
-        }
-        // A watcher may resume from history that its caller can't read, if it missed nothing there.
-        var bounds =
-                SpaceWatcher.newBuilder()
-                        .setFirstRevision(start > 1 ? keys.guard().firstWatchable(start) : 0)
-                        .setFirstShownRevision(
-                                keys.isReadable(start, call.caller())
-                                        ? 0
-                                        : keys.context().oldestRevision().getAsLong());
         SpaceLayout layout = keys.translation().layout();
         ByteString key = local.getKey().isEmpty() ? SpaceLayout.NO_END : local.getKey();
         WatchCreateRequest.Builder stored =
@@ -101,11 +126,31 @@ public final class KeyWatchStream implements AutoCloseable {
                         .setKey(layout.stored(key))
                         .setRangeEnd(layout.storedEnd(local.getRangeEnd()));
         try {
-            stored.mergeFrom(bounds.build().toByteArray());
+            stored.mergeFrom(bounds(local.getStartRevision()).toByteArray());
         } catch (InvalidProtocolBufferException impossible) {
             throw new IllegalStateException(impossible);
         }
         return WatchRequest.newBuilder().setCreateRequest(stored).build().toByteArray();
+    }
+
+    /// A watcher may resume from history that its caller can't read, if it missed nothing there.
+    private SpaceWatcher bounds(long start) {
+        NamespaceKeys keys = call.keys();
+        // etcd lets a watcher start in the future. Here that is more likely a lost revision.
+        if (storeWentBack && start > 1 && start > keys.revision() + 1) {
+            throw goneBack();
+        }
+        long shown =
+                keys.isReadable(start, call.caller())
+                        ? 0
+                        : keys.context().oldestRevision().getAsLong();
+        var bounds = SpaceWatcher.newBuilder().setFirstShownRevision(shown);
+        if (shown > 0 && shown - start > MAX_HIDDEN_REVISIONS) {
+            bounds.setFirstRevision(shown);
+        } else if (start > 1) {
+            bounds.setFirstRevision(keys.guard().firstWatchable(start));
+        }
+        return bounds.build();
     }
 
     /// Why no further response will come: a [StoreException] or an [ApiException]. The call is
@@ -157,11 +202,6 @@ public final class KeyWatchStream implements AutoCloseable {
     /// @return empty after the time, after a [#failure], and sometimes for no reason
     /// @throws ApiException if the store has refused a watcher
     public List<WatchResponse> await(Duration longest) throws InterruptedException {
-        if (!early.isEmpty()) {
-            List<WatchResponse> responses = early;
-            early = List.of();
-            return responses;
-        }
         List<byte[]> taken = take();
         if (taken.isEmpty() && failure == null) {
             call.await(longest);
@@ -185,24 +225,15 @@ public final class KeyWatchStream implements AutoCloseable {
         return responses;
     }
 
-    /// Waits for a response, and leaves it to [#awaitCreated].
-    ///
-    /// @return false if the stream has failed before
-    boolean awaitFirst() throws InterruptedException {
-        while (early.isEmpty() && failure == null) {
-            early = await(Duration.ofNanos(Long.MAX_VALUE));
-        }
-        return !early.isEmpty();
-    }
-
-    /// Waits for the response to the only request so far, which creates a watcher.
+    /// Waits for the first response of a stream that is not confirmed yet, to a request for a
+    /// watcher.
     public WatchResponse awaitCreated() throws InterruptedException {
-        if (!awaitFirst()) {
+        List<WatchResponse> responses = List.of();
+        while (responses.isEmpty()) {
             check();
+            responses = await(Duration.ofNanos(Long.MAX_VALUE));
         }
-        WatchResponse created = early.getFirst();
-        early = early.subList(1, early.size());
-        return created;
+        return responses.getFirst();
     }
 
     /// Drops the responses that wait. Those on their way to a stalled client stay charged.
@@ -226,6 +257,21 @@ public final class KeyWatchStream implements AutoCloseable {
 
     private final class Responses implements SpaceWatches.Listener {
         @Override
+        public void onStart(int rewinds) {
+            storeWentBack = rewinds > 0;
+            if (call.continuesAfter(rewinds)) {
+                started = true;
+                call.wake();
+            } else {
+                synchronized (KeyWatchStream.this) {
+                    closed = true;
+                }
+                // This may be the thread that is opening the stream.
+                Thread.startVirtualThread(() -> call.fail(goneBack()));
+            }
+        }
+
+        @Override
         public void onResponse(byte[] response) {
             boolean paused;
             synchronized (KeyWatchStream.this) {
@@ -240,6 +286,8 @@ public final class KeyWatchStream implements AutoCloseable {
                     return;
                 }
                 queue.add(response);
+                paused |= stopsAtNext;
+                stopsAtNext = false;
             }
             call.wake();
             if (!paused) {

@@ -132,14 +132,19 @@ final class NamespaceGuard {
                 .map(done -> done.response().getResponseRange());
     }
 
+    /// Like [#requireExisting], but asks the answering member. That may lag behind the quorum.
+    void requireExistingLocally() {
+        var _ = readLocally(count());
+        requireExisting();
+    }
+
     /// The current revision of the store.
     long revision() {
-        return read(RangeRequest.newBuilder()
-                        .setKey(state.unchanged().getKey())
-                        .setCountOnly(true)
-                        .build())
-                .getHeader()
-                .getRevision();
+        return read(count().build()).getHeader().getRevision();
+    }
+
+    private RangeRequest.Builder count() {
+        return RangeRequest.newBuilder().setKey(state.unchanged().getKey()).setCountOnly(true);
     }
 
     /// The first revision from which a watcher may go on that has all events before `from`. If

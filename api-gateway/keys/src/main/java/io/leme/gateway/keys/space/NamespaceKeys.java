@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -39,7 +38,6 @@ public final class NamespaceKeys {
     private final KeyUsage usage;
     private final NamespaceOperations operations;
     private final NamespaceLeases leases;
-    private final BooleanSupplier wentBack;
     private final Set<OpenCall> calls = new HashSet<>();
 
     /// The callers whose rights are being confirmed, by [KeyCaller#access].
@@ -53,11 +51,9 @@ public final class NamespaceKeys {
     /// @param revision of the store after it
     public record Result(ResponseOp response, long revision) {}
 
-    /// @param wentBack whether the store is known to have lost revisions
-    NamespaceKeys(SpaceContext shared, ApiObject namespace, BooleanSupplier wentBack) {
+    NamespaceKeys(SpaceContext shared, ApiObject namespace) {
         var layout = new SpaceLayout(shared.root(), namespace.meta().uid());
         this.context = shared.in(namespace.meta().name(), layout);
-        this.wentBack = wentBack;
         this.guard = new NamespaceGuard(context, namespace);
         this.translation =
                 new KeyTranslation(layout, new LeaseIds(shared.store(), layout, context.random()));
@@ -116,11 +112,6 @@ public final class NamespaceKeys {
     public NamespaceHistory history(KeyCaller caller) {
         caller.requireHistory();
         return new NamespaceHistory(context.store(), guard, translation);
-    }
-
-    /// etcd lets a watch start in the future. After a restore, such a revision is a lost one.
-    boolean isLost(long startRevision) {
-        return wentBack.getAsBoolean() && startRevision > revision() + 1;
     }
 
     /// The current revision of the store.
@@ -219,10 +210,13 @@ public final class NamespaceKeys {
         return guard.isEnded();
     }
 
-    /// Refuses all further operations, and ends the open calls with a reason.
-    void end(ApiException reason) {
+    /// Refuses all further operations, and ends the open calls. Another key space may have the name
+    /// by now, which clients find when they come back.
+    void end() {
         guard.end();
-
+        ApiException reason =
+                ApiErrors.serviceUnavailable(
+                        "the keys of namespace %s have ended".formatted(guard.name()));
         openCalls().forEach(call -> call.fail(reason));
     }
 }

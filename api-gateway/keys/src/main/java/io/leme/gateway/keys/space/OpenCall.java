@@ -10,13 +10,12 @@ import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
 import io.leme.wire.rpc.ResponseHeader;
-import io.leme.wire.rpc.WatchCreateRequest;
-import io.leme.wire.rpc.WatchRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +45,10 @@ public final class OpenCall implements AutoCloseable {
     private volatile @Nullable ApiException failure;
     private volatile boolean outlastsOutages;
     private @Nullable KeyWatchStream stream;
+
+    /// As the first stream of the store has reported them; -1 before that.
+    private final AtomicInteger rewinds = new AtomicInteger(-1);
+
     private boolean charged;
     private long renewed;
 
@@ -160,29 +163,62 @@ public final class OpenCall implements AutoCloseable {
         }
     }
 
-    /// Opens a stream of the store in the place of the last one.
+    /// Opens a stream of the store in the place of the last one, for a call that has read its
+    /// namespace linearizably.
     ///
     /// @param header names the cluster and the member in the responses
-    public synchronized KeyWatchStream watch(ResponseHeader header) {
+    public KeyWatchStream watch(ResponseHeader header) {
+        return open(header, true);
+    }
+
+    private synchronized KeyWatchStream open(ResponseHeader header, boolean confirmed) {
         check();
         closeStream();
-        stream = new KeyWatchStream(this, header);
+        stream = new KeyWatchStream(this, header, confirmed);
         return stream;
     }
 
-    /// Opens streams until one has answered the request for a watcher, or for some seconds. The
-    /// store may answer reads and yet end a stream: when a member stops, or only one of the
-    /// connections to it is back.
-    public KeyWatchStream watch(WatchCreateRequest watcher) throws InterruptedException {
+    /// Like [#watch] for any call, and without a round of the quorum: the stream stops after its
+    /// first response until [KeyWatchStream#confirmNamespace].
+    ///
+    /// Tries for some seconds until a stream starts. The store may answer reads and yet refuse one:
+    /// when a member stops, or only one of the connections to it is back.
+    ///
+    /// @throws ApiException NotFound if the answering member knows that the namespace has ended
+    public KeyWatchStream startWatch(ResponseHeader header) throws InterruptedException {
         var limit = new WaitLimit(LONGEST_REOPENING);
         while (true) {
-            KeyWatchStream opened = watch(ResponseHeader.getDefaultInstance());
-            opened.send(WatchRequest.newBuilder().setCreateRequest(watcher).build());
-            if (opened.awaitFirst() || limit.isOver()) {
+            KeyWatchStream opened = open(header, false);
+            keys.guard().requireExistingLocally();
+            if (opened.awaitStart(limit)) {
                 return opened;
+            }
+            if (limit.isOver()) {
+                opened.check();
+                throw ApiErrors.retryLater("the store has not started the stream");
             }
             Thread.sleep(REOPENING_PAUSE);
         }
+    }
+
+    /// Reads the namespace linearizably. If it has ended, so does the call.
+    ///
+    /// @return the revision of the store
+    public long confirmNamespace() {
+        try {
+            return keys.revision();
+        } catch (ApiException failure) {
+            if (keys.isEnded()) {
+                keys.end();
+            }
+            check();
+            throw failure;
+        }
+    }
+
+    /// Whether a new stream has the same history as the earlier ones of this call.
+    boolean continuesAfter(int rewindsOfStore) {
+        return rewinds.compareAndSet(-1, rewindsOfStore) || rewinds.get() == rewindsOfStore;
     }
 
     /// Sets the callback that [#wake] runs, for a call without a thread. It must not block.

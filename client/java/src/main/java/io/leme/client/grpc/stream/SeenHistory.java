@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 /// What a watch stream has seen of its store's history. It shows that to the member of its next
 /// call, and Leme answers whether its own history is another one. etcd ignores the headers.
 ///
-/// Guarded by the lock of its [WatchStream].
-final class SeenHistory {
+/// Guarded by the lock of its owner.
+public final class SeenHistory {
     private static final Metadata.Key<String> LINEAGE =
             Metadata.Key.of("leme-lineage", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> OTHER_PAST =
@@ -48,13 +48,13 @@ final class SeenHistory {
         return contradicted;
     }
 
-    Metadata addTo(Metadata request) {
+    public Metadata addTo(Metadata request) {
         request.put(LINEAGE, lineage == null ? "none" : lineage + " " + revision + " " + term);
         return request;
     }
 
     /// @return whether the member contradicts what was seen before
-    boolean onHeaders(Metadata response) {
+    public boolean onHeaders(Metadata response) {
         boolean otherPast = response.containsKey(OTHER_PAST);
         if (otherPast || lineage == null) {
             revision = 0;
@@ -66,7 +66,7 @@ final class SeenHistory {
         return otherPast;
     }
 
-    void onResponse(ResponseHeader header) {
+    public void onResponse(ResponseHeader header) {
         if (header.getRevision() == 0) {
             return;
         }

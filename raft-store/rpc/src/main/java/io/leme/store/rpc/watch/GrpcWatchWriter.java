@@ -23,7 +23,7 @@ final class GrpcWatchWriter implements WatchWriter {
 
     private final ServerCall<?, InputStream> call;
     private final WatchResponseMarshaller frames;
-    private final boolean holdsHeap;
+    private final boolean relayed;
     private final ResponseMemory memory;
     private final ScheduledExecutorService timers;
     private Runnable retry = () -> {};
@@ -42,12 +42,12 @@ final class GrpcWatchWriter implements WatchWriter {
     GrpcWatchWriter(
             ServerCall<?, InputStream> call,
             WatchResponseMarshaller frames,
-            boolean holdsHeap,
+            boolean relayed,
             ResponseMemory memory,
             ScheduledExecutorService timers) {
         this.call = call;
         this.frames = frames;
-        this.holdsHeap = holdsHeap;
+        this.relayed = relayed;
         this.memory = memory;
         this.timers = timers;
     }
@@ -64,6 +64,17 @@ final class GrpcWatchWriter implements WatchWriter {
                     ready.run();
                 };
         call.setOnReadyThreshold(READY_BYTES);
+        if (relayed) {
+            // A gateway waits for them before its first request.
+            sendHeaders();
+        }
+    }
+
+    private void sendHeaders() {
+        if (unsentHeaders != null) {
+            call.sendHeaders(unsentHeaders);
+            unsentHeaders = null;
+        }
     }
 
     @Override
@@ -91,7 +102,7 @@ final class GrpcWatchWriter implements WatchWriter {
     }
 
     private long heapBytes(EventBatch events) {
-        return holdsHeap ? events.bytes() + (long) EVENT_BYTES * events.fields().size() : 0;
+        return relayed ? 0 : events.bytes() + (long) EVENT_BYTES * events.fields().size();
     }
 
     @Override
@@ -99,10 +110,7 @@ final class GrpcWatchWriter implements WatchWriter {
         if (refused) {
             return;
         }
-        if (unsentHeaders != null) {
-            call.sendHeaders(unsentHeaders);
-            unsentHeaders = null;
-        }
+        sendHeaders();
         long bytes = message instanceof WatchMessage.Events events ? heapBytes(events.batch()) : 0;
         boolean large = bytes >= BytePool.SMALL_BYTES;
         if (large) {

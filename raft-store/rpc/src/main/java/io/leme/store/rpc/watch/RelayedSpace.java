@@ -16,6 +16,7 @@ import io.leme.wire.space.Space;
 import io.leme.wire.space.SpaceStream;
 import io.leme.wire.space.SpaceWatcher;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// The key space of a watch stream whose responses a gateway passes on to a tenant.
 record RelayedSpace(WatchedSpace space, SpaceStream stream) {
@@ -48,15 +49,23 @@ record RelayedSpace(WatchedSpace space, SpaceStream stream) {
         return stream.getMaxResponseBytes();
     }
 
-    WatchResponseMarshaller frames() {
-        var header =
+    /// The headers have two terms: the store's for the gateway, and then 1 for its clients.
+    WatchResponseMarshaller frames(LongSupplier term) {
+        var shown =
                 ResponseHeader.newBuilder()
                         .setClusterId(stream.getClusterId())
                         .setMemberId(stream.getMemberId())
                         .setRaftTerm(1)
                         .build();
         return new WatchResponseMarshaller(
-                revision -> header.toBuilder().setRevision(revision).build(), header::getRaftTerm);
+                revision -> {
+                    var own =
+                            ResponseHeader.newBuilder().setRaftTerm(Math.max(1, term.getAsLong()));
+                    return own.build()
+                            .toByteString()
+                            .concat(shown.toBuilder().setRevision(revision).build().toByteString());
+                },
+                term);
     }
 
     /// The watcher in this space, with the bounds that the gateway has added to its request.

@@ -1,5 +1,6 @@
 package io.leme.store.rpc.watch;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.WireFormat;
 import io.grpc.KnownLength;
 import io.leme.store.base.ArrayOutput;
@@ -10,7 +11,6 @@ import io.leme.store.rpc.convert.ProtobufEventEncoder;
 import io.leme.store.rpc.http2.MessageStream;
 import io.leme.store.watch.EventField;
 import io.leme.store.watch.WatchMessage;
-import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchResponse;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -31,7 +31,7 @@ final class WatchResponseMarshaller {
             WatchResponse.FRAGMENT_FIELD_NUMBER << 3 | WireFormat.WIRETYPE_VARINT;
     private static final int MAX_OTHER_BYTES = 16;
 
-    private final LongFunction<ResponseHeader> headers;
+    private final LongFunction<ByteString> headers;
     private final LongSupplier term;
 
     /// The header of the last events, which are usually sent to many watchers in a row.
@@ -39,8 +39,8 @@ final class WatchResponseMarshaller {
 
     private record EncodedHeader(long revision, long term, Bytes field) {}
 
-    /// @param headers gives the header of a revision, which changes only with `term`
-    WatchResponseMarshaller(LongFunction<ResponseHeader> headers, LongSupplier term) {
+    /// @param headers gives the encoded header of a revision, which changes only with `term`
+    WatchResponseMarshaller(LongFunction<ByteString> headers, LongSupplier term) {
         this.headers = headers;
         this.term = term;
     }
@@ -112,18 +112,19 @@ final class WatchResponseMarshaller {
 
     private Bytes header(long revision) {
         EncodedHeader known = last;
-        if (known.revision != revision || known.term != term.getAsLong()) {
-            known = encode(headers.apply(revision));
+        long now = term.getAsLong();
+        if (known.revision != revision || known.term != now) {
+            known = new EncodedHeader(revision, now, encode(headers.apply(revision)));
             last = known;
         }
         return known.field;
     }
 
-    private static EncodedHeader encode(ResponseHeader header) {
-        var field = new ArrayOutput(header.getSerializedSize() + MAX_OTHER_BYTES);
+    private static Bytes encode(ByteString header) {
+        var field = new ArrayOutput(header.size() + MAX_OTHER_BYTES);
         field.octet(HEADER);
         field.sized(Bytes.wrap(header.toByteArray()));
-        return new EncodedHeader(header.getRevision(), header.getRaftTerm(), field.toBytes());
+        return field.toBytes();
     }
 
     private static WatchResponse withoutEvents(WatchMessage message) {

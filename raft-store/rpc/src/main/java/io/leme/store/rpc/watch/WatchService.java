@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 
 /// etcd's Watch service. It is bound by hand, because its responses are not built by generated
@@ -32,6 +33,7 @@ public final class WatchService implements BindableService {
     private final WatchHub hub;
     private final CallerAuthenticator callers;
     private final WatchResponseMarshaller frames;
+    private final LongSupplier term;
     private final OpenStreams streams;
     private final ProgressTimer timer;
     private final TrafficMeter meter;
@@ -62,7 +64,8 @@ public final class WatchService implements BindableService {
             ResponseMemory memory) {
         this.hub = hub;
         this.callers = callers;
-        this.frames = new WatchResponseMarshaller(headers::at, headers::term);
+        this.term = headers::term;
+        this.frames = new WatchResponseMarshaller(at -> headers.at(at).toByteString(), term);
         this.streams = streams;
         this.timer = timer;
         this.meter = meter;
@@ -84,14 +87,14 @@ public final class WatchService implements BindableService {
     private ServerCall.Listener<WatchRequest> open(
             ServerCall<WatchRequest, InputStream> call, Metadata metadata) {
         Optional<RelayedSpace> relayed = RelayedSpace.of(metadata, hub);
-        WatchResponseMarshaller own = relayed.map(RelayedSpace::frames).orElse(frames);
+        WatchResponseMarshaller own = relayed.map(each -> each.frames(term)).orElse(frames);
         WatchWriter writer =
                 MessageStreamInterceptor.current()
                         .<WatchWriter>map(stream ->
                                 new Http2WatchWriter(call, stream, own, relayed.isPresent()))
                         .orElseGet(() ->
                                 new GrpcWatchWriter(
-                                        call, own, relayed.isEmpty(), memory, timer.timers()));
+                                        call, own, relayed.isPresent(), memory, timer.timers()));
         var traffic = new WatchTraffic(meter, new CallOrigin(call, metadata, callers));
         ServerWatchStream opened =
                 new ServerWatchStream(

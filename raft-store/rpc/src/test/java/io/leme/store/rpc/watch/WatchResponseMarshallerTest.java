@@ -2,6 +2,7 @@ package io.leme.store.rpc.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import io.leme.store.base.Bytes;
 import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.revision.Event;
@@ -11,7 +12,6 @@ import io.leme.store.watch.EventBatch;
 import io.leme.store.watch.EventField;
 import io.leme.store.watch.RevisionBatcher;
 import io.leme.store.watch.WatchMessage;
-import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchResponse;
 import java.io.IOException;
 import java.io.InputStream;
@@ -76,7 +76,7 @@ class WatchResponseMarshallerTest {
 
     /// @param step the most bytes that the client reads at once
     private static WatchResponse inProcess(EventBatch batch, int step) throws IOException {
-        var frames = new WatchResponseMarshaller(_ -> ResponseHeader.getDefaultInstance(), () -> 0);
+        var frames = new WatchResponseMarshaller(_ -> ByteString.EMPTY, () -> 0);
         InputStream message = frames.stream(new WatchMessage.Events(0, 4, batch, false));
         byte[] bytes = new byte[message.available()];
         for (int at = 0; at < bytes.length; ) {
