@@ -17,8 +17,6 @@ import io.grpc.health.v1.HealthGrpc;
 import io.leme.testbed.cluster.ServerPorts;
 import io.leme.testbed.cluster.TestCertificates;
 import io.leme.testbed.cluster.TestCertificates.Identity;
-import io.leme.wire.batch.BatchGrpc;
-import io.leme.wire.batch.TxnsRequest;
 import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.history.HistoryGrpc;
 import io.leme.wire.history.KeyRange;
@@ -195,8 +193,6 @@ class ClientPortTest {
         assertThat(history.changes(ofKey.build()).getChangesCount()).isEqualTo(1);
         assertThat(history.locate(LocateRequest.getDefaultInstance()).hasFound()).isTrue();
         assertDenied(() -> keys.put(putRequest("a", "2")));
-        assertDenied(
-                () -> BatchGrpc.newBlockingStub(reader).txns(TxnsRequest.getDefaultInstance()));
         assertDenied(() ->
                 keys.txn(
                         TxnRequest.newBuilder()

@@ -107,7 +107,6 @@ class KeyIsolationTest {
                         ElectionProto.getDescriptor(),
                         HistoryProto.getDescriptor(),
                         TopProto.getDescriptor(),
-                        io.leme.wire.batch.BatchProto.getDescriptor(),
                         FollowProto.getDescriptor())
                 .flatMap(file -> file.getServices().stream())
                 .flatMap(service -> service.getMethods().stream());

@@ -32,7 +32,6 @@ import io.leme.store.rpc.convert.RequestChecks;
 import io.leme.store.rpc.convert.ResponseHeaderFactory;
 import io.leme.store.rpc.history.HistoryService;
 import io.leme.store.rpc.http2.MessageStreamInterceptor;
-import io.leme.store.rpc.kv.BatchService;
 import io.leme.store.rpc.kv.EventLoopReads;
 import io.leme.store.rpc.kv.KvService;
 import io.leme.store.rpc.kv.RangeHandler;
@@ -58,7 +57,6 @@ import io.leme.store.rpc.top.TrafficInterceptor;
 import io.leme.store.rpc.watch.WatchService;
 import io.leme.store.service.space.SpaceScans;
 import io.leme.store.telemetry.Metrics;
-import io.leme.wire.rpc.KVGrpc;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.internal.ThreadExecutorMap;
@@ -264,21 +262,7 @@ final class GrpcServices {
                 maxMessageBytes(settings));
     }
 
-    /// The service Batch on the KV service of `basic`. Its caller is checked once, and the author
-    /// and the load of each transaction are recorded.
-    private ServerServiceDefinition batch(List<ServerServiceDefinition> basic) {
-        ServerServiceDefinition keyValues =
-                basic.stream()
-                        .filter(each ->
-                                each.getServiceDescriptor().getName().equals(KVGrpc.SERVICE_NAME))
-                        .findFirst()
-                        .orElseThrow();
-        return BatchService.around(
-                ServerInterceptors.intercept(
-                        keyValues, AuthorInterceptor.forBatchedCalls(), traffic));
-    }
-
-    /// The services `basic`, batches, and locks and elections, which call them through `loopback`.
+    /// The services `basic`, and locks and elections, which call them through `loopback`.
     List<ServerServiceDefinition> withRecipes(
             List<ServerServiceDefinition> basic, LoopbackServer loopback) {
 
@@ -289,7 +273,6 @@ final class GrpcServices {
                                 new CredentialsForwarder(),
                                 new OriginForwarder()));
         List<ServerServiceDefinition> all = new ArrayList<>(basic);
-        all.add(batch(basic));
         all.add(new LockService(client).bindService());
         all.add(new ElectionService(client).bindService());
         return all;

@@ -134,7 +134,7 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
             lock.unlock();
         }
         // Otherwise the first of the commands that have arrived together would leave alone.
-        completions.afterReads(() -> ProposalGroup.send(this));
+        completions.afterReads(this::sendDue);
         return proposal;
     }
 
@@ -273,7 +273,7 @@ public final class GroupCommit implements AuthoredProposer, LeaderView.Listener,
     }
 
     /// Submits entries as long as some are due.
-    void sendDue() {
+    private void sendDue() {
         InFlightEntry entry = nextEntry();
         while (entry != null) {
             submit(entry);

@@ -63,16 +63,6 @@ class GroupCommitTest {
     }
 
     @Test
-    void aGroupLeavesInOneEntry() {
-        var _ =
-                ProposalGroup.of(
-                        () -> List.of(proposals.propose(put("a")), proposals.propose(put("b"))));
-
-        assertThat(log.size()).isEqualTo(1);
-        assertThat(log.entry(0).commands()).containsExactly(put("a"), put("b"));
-    }
-
-    @Test
     void commandsThatAnEventLoopReadsTogetherLeaveTogether() {
         useAllRules();
         List<Runnable> tasks = new ArrayList<>();

@@ -35,7 +35,6 @@ public final class AuthorInterceptor implements ServerInterceptor {
                     "etcdserverpb.KV/Put",
                     "etcdserverpb.KV/DeleteRange",
                     "etcdserverpb.KV/Txn",
-                    "lemepb.Batch/Txns",
                     "lemepb.Spaces/Grant",
                     "etcdserverpb.Lease/LeaseRevoke",
                     "v3lockpb.Lock/Lock",
@@ -55,12 +54,6 @@ public final class AuthorInterceptor implements ServerInterceptor {
             Function<ServerCall<?, ?>, Optional<String>> commonName) {
         return new AuthorInterceptor((call, metadata) ->
                 author(commonName.apply(call).orElse(""), metadata.get(HEADER)));
-    }
-
-    /// For the transactions of a batch, whose store user is that of the batch.
-    public static AuthorInterceptor forBatchedCalls() {
-        return new AuthorInterceptor(
-                (_, metadata) -> author(current().storeUser(), metadata.get(HEADER)));
     }
 
     /// For the calls that pass a [CredentialsForwarder].

@@ -16,8 +16,6 @@ import io.leme.store.conformance.process.Cluster;
 import io.leme.store.conformance.process.ClusterPlan;
 import io.leme.store.conformance.process.Member;
 import io.leme.store.conformance.process.Program;
-import io.leme.wire.batch.BatchedTxn;
-import io.leme.wire.batch.TxnsRequest;
 import io.leme.wire.election.CampaignRequest;
 import io.leme.wire.election.LeaderKey;
 import io.leme.wire.election.LeaderRequest;
@@ -183,8 +181,6 @@ class SmallHeapTest {
         addRecipes(loads);
         loads.put("KV/Put", List.of(put("large/0", LARGE, 0).setPrevKv(true).build()));
         var write = RequestOp.newBuilder().setRequestPut(put("other", LARGE, 0));
-        var txn = BatchedTxn.newBuilder().setTxn(TxnRequest.newBuilder().addSuccess(write));
-        loads.put("Batch/Txns", List.of(TxnsRequest.newBuilder().addTxns(txn).build()));
         var read =
                 TxnRequest.newBuilder()
                         .addSuccess(RequestOp.newBuilder().setRequestRange(ranges.getFirst()));
