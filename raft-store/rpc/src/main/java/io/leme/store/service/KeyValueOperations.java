@@ -86,13 +86,30 @@ public final class KeyValueOperations {
     /// @param reader reads `range`, and nothing else, as soon as that is allowed
     public <A> CompletableFuture<A> range(
             Range range, boolean serializable, Caller caller, Function<ReadView, A> reader) {
-        Function<ReadView, A> reading =
-                view -> {
-                    caller.requireRead(range);
-                    return reader.apply(view);
-                };
-        ReadTask<A> task = reading(laneOf(range), caller, reading);
+        ReadTask<A> task = reading(laneOf(range), caller, permitted(range, caller, reader));
         return serializable && isShort(range) ? readInline(task) : read(serializable, task);
+    }
+
+    /// Reads many keys. If `reader` finds no memory for them, `alone` reads them again in
+    /// [ReadLane#LARGE_RESULTS], so that a burst of such reads waits instead of failing.
+    public <A> CompletableFuture<A> range(
+            Range range,
+            boolean serializable,
+            Caller caller,
+            Function<ReadView, A> reader,
+            Function<ReadView, A> alone) {
+        return read(
+                serializable,
+                reading(laneOf(range), caller, permitted(range, caller, reader))
+                        .whenFull(reads.forCurrentCall(ReadLane.LARGE_RESULTS, caller), alone));
+    }
+
+    private static <A> Function<ReadView, A> permitted(
+            Range range, Caller caller, Function<ReadView, A> reader) {
+        return view -> {
+            caller.requireRead(range);
+            return reader.apply(view);
+        };
     }
 
     private ReadLane laneOf(Range range) {
@@ -271,14 +288,7 @@ public final class KeyValueOperations {
         /// As [KeyValueOperations#range], for short reads.
         public <A> CompletableFuture<A> range(
                 Range range, Caller caller, Function<ReadView, A> reader) {
-            return add(
-                    reading(
-                            ReadLane.LOOKUPS,
-                            caller,
-                            view -> {
-                                caller.requireRead(range);
-                                return reader.apply(view);
-                            }));
+            return add(reading(ReadLane.LOOKUPS, caller, permitted(range, caller, reader)));
         }
 
         /// As [KeyValueOperations#txn], for short ones.

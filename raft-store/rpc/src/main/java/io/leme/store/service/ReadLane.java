@@ -15,7 +15,8 @@ public enum ReadLane {
     SORTS,
     /// Transactions on many keys, whose results are built on the heap.
     TRANSACTIONS,
-    /// Ranges of committed writes that are so large that the heap may hold only one result.
+    /// Ranges of committed writes and of key spaces that are so large that the heap may hold only
+    /// one result.
     LARGE_RESULTS;
 
     /// Gives access to the threads of the lanes.

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A pending read: its function, the times at which it passed each stage, and the future of its
 /// result. All in one object, because one is created for every range.
@@ -22,8 +23,9 @@ import java.util.function.Function;
 /// Threads: one at a time, each of which hands it over to the next.
 final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageRecorder {
     private final ReadViewSource views;
-    private final Executor lane;
-    private final Function<ReadView, A> reader;
+    private Executor lane;
+    private Function<ReadView, A> reader;
+    private @Nullable Runnable whenFull;
     private final Ticker ticker;
     private final RangeLatencyMetrics times;
     private final long createdNanos;
@@ -43,6 +45,18 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
         this.reader = reader;
         this.ticker = ticker;
         this.createdNanos = ticker.nanos();
+    }
+
+    /// Has another reader repeat the read in another lane, if there is no memory for its response.
+    ReadTask<A> whenFull(Executor otherLane, Function<ReadView, A> otherReader) {
+        whenFull =
+                () -> {
+                    whenFull = null;
+                    lane = otherLane;
+                    reader = otherReader;
+                    queue();
+                };
+        return this;
     }
 
     /// Has to be called when the read index is reached.
@@ -96,6 +110,12 @@ final class ReadTask<A> extends CompletableFuture<A> implements Runnable, StageR
         } catch (NotInMemoryException onDisk) {
             throw onDisk;
         } catch (RuntimeException failure) {
+            if (whenFull != null
+                    && failure instanceof StoreErrorException refused
+                    && refused.error() == StoreError.NO_ROOM_FOR_ANSWER) {
+                whenFull.run();
+                return;
+            }
             times.read(false, ticker.nanos() - startedNanos);
             if (failure instanceof StorageException) {
                 times.storageFailed();

@@ -44,6 +44,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -156,18 +157,36 @@ public final class RangeHandler {
     }
 
     /// Reads many keys for a client in this process. Their memory is reserved until the call ends.
+    /// A gateway charges the response for a key space to its own memory as it gets it. So such a
+    /// range needs none here if it is the only one.
     private CompletableFuture<RangeResponse> readMetered(
             Range range, boolean serializable, Caller caller) {
-        UnaryOperator<KeySink> metered = meteredUntilCallEnds();
+        Function<ReadView, RangeResponse> beside = metered(range, claimUntilCallEnds(), heapRanges);
+        if (requesters.current("").space() == null) {
+            return keyValues.range(range, serializable, caller, beside);
+        }
+        var own = new BytePool(MemoryLimit.RESULT_BYTES);
         return keyValues.range(
                 range,
                 serializable,
                 caller,
-                view -> {
-                    var keys = new RangeResponseBuilder();
-                    Result.Ranged rest = view.range(range, metered.apply(keys));
-                    return keys.build(headers.at(rest.revision()), rest);
-                });
+                beside,
+                metered(range, own.newShare().newClaim(), own));
+    }
+
+    private Function<ReadView, RangeResponse> metered(
+            Range range, BytePool.Claim claim, BytePool pool) {
+        return view -> {
+            var keys = new RangeResponseBuilder();
+            try {
+                Result.Ranged rest =
+                        view.range(range, new MeteredKeys(keys, claim, pool.limitBytes()));
+                return keys.build(headers.at(rest.revision()), rest);
+            } catch (StoreErrorException refused) {
+                claim.close();
+                throw refused;
+            }
+        };
     }
 
     private BytePool.Claim claimUntilCallEnds() {
