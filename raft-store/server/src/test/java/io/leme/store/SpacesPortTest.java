@@ -33,6 +33,7 @@ import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.LeaseStatus;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RangeStreamResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.TxnRequest;
@@ -283,6 +284,10 @@ class SpacesPortTest {
                 .isFalse();
 
         assertThat(beginsStream(inSpace(gateway, "b/", 0, 0))).isTrue();
+        // A range waits for its turn instead.
+        var all = RangeRequest.newBuilder().setKey(text("a/")).setRangeEnd(text("a0")).build();
+        RangeResponse whole = KVGrpc.newBlockingStub(inSpace(gateway, "a/", 0, 0)).range(all);
+        assertThat(whole.getKvsCount()).isEqualTo(6);
     }
 
     /// Reads one message of a longer stream, which keeps its memory.

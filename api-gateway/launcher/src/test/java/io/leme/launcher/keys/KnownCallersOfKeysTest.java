@@ -14,6 +14,9 @@ import io.leme.client.kv.KeyRange;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.launcher.cli.ConfiguredGateway;
 import io.leme.wire.kv.KeyValue;
+import io.leme.wire.lock.LockGrpc;
+import io.leme.wire.lock.LockRequest;
+import io.leme.wire.lock.UnlockRequest;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.LeaseGrantRequest;
@@ -86,6 +89,11 @@ class KnownCallersOfKeysTest {
                                         .getKvsList())
                         .map(KeyValue::getValue)
                         .containsExactly(bytes("1")));
+        alice.onLoop(() ->
+                assertThat(alice.kv().rangeStream(get("a")))
+                        .toIterable()
+                        .map(each -> each.getRangeResponse().getKvs(0).getValue())
+                        .containsExactly(bytes("1")));
         var txn =
                 TxnRequest.newBuilder()
                         .addCompare(Operations.createdAt(bytes("a"), 0))
@@ -136,6 +144,18 @@ class KnownCallersOfKeysTest {
         assertThat(alice.kv().range(get("a")).getCount()).isZero();
         assertThatThrownBy(() -> alice.kv().put(put("a", "").setLease(lease).build()))
                 .hasMessageEndingWith("requested lease not found");
+    }
+
+    @Test
+    void anUnlockNeedsNoThread() throws Exception {
+        KnownCaller alice = alice("leme:keys");
+        var locks = LockGrpc.newBlockingStub(alice.channel());
+        var lock = LockRequest.newBuilder().setName(bytes("job")).build();
+
+        alice.onLoop(() ->
+                locks.unlock(UnlockRequest.newBuilder().setKey(locks.lock(lock).getKey()).build()));
+
+        assertThat(cluster.get("/kv/" + namespace + "/").path("items")).isEmpty();
     }
 
     @Test

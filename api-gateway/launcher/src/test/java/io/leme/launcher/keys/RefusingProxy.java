@@ -1,5 +1,6 @@
 package io.leme.launcher.keys;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
@@ -15,9 +16,13 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCalls;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the calls of a gateway on to its store, except those of one method.
@@ -26,6 +31,7 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
     private static final MethodDescriptor.Marshaller<Empty> ANY =
             ProtoUtils.marshaller(Empty.getDefaultInstance());
 
+    private final Queue<Map.Entry<String, ByteString>> requests = new ConcurrentLinkedQueue<>();
     private final String refused;
     private final ManagedChannel store;
     private final Server server;
@@ -44,6 +50,11 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
                         .start();
     }
 
+    /// The messages that have been passed on, with the names of their methods.
+    Queue<Map.Entry<String, ByteString>> requests() {
+        return requests;
+    }
+
     int port() {
         return server.getPort();
     }
@@ -55,7 +66,7 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
             return null;
         }
         var method =
-                MethodDescriptor.newBuilder(ANY, ANY)
+                MethodDescriptor.newBuilder(recording(name), ANY)
                         .setFullMethodName(name)
                         .setType(MethodDescriptor.MethodType.BIDI_STREAMING)
                         .build();
@@ -70,6 +81,21 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
                                             channel.newCall(method, CallOptions.DEFAULT), caller))
                             .startCall(call, headers);
                 });
+    }
+
+    private MethodDescriptor.Marshaller<Empty> recording(String method) {
+        return new MethodDescriptor.Marshaller<>() {
+            @Override
+            public InputStream stream(Empty request) {
+                requests.add(Map.entry(method, request.toByteString()));
+                return ANY.stream(request);
+            }
+
+            @Override
+            public Empty parse(InputStream bytes) {
+                return ANY.parse(bytes);
+            }
+        };
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Objects that have only the UID which is their value in the store.
 final class StoredUids implements Resource {
@@ -26,6 +27,7 @@ final class StoredUids implements Resource {
     private final Supplier<LemeClient> store;
     private final String prefix;
     private final BooleanSupplier unreachable;
+    private volatile @Nullable ApiObject cached;
 
     StoredUids(
             String plural, Supplier<LemeClient> store, String prefix, BooleanSupplier unreachable) {
@@ -41,8 +43,17 @@ final class StoredUids implements Resource {
         return definition;
     }
 
+    /// From now on, a read that accepts any version gets the present one.
+    void freezeCache(String name) {
+        cached = get(new NamespacedName("", name), "");
+    }
+
     @Override
     public ApiObject get(NamespacedName name, String resourceVersion) {
+        ApiObject frozen = cached;
+        if (frozen != null && resourceVersion.equals("0")) {
+            return frozen;
+        }
         if (unreachable.getAsBoolean()) {
             throw ApiErrors.of(StatusReason.SERVER_TIMEOUT, "could not be completed");
         }

@@ -177,7 +177,8 @@ public final class KeyValueOperations {
     /// Runs a transaction. One with ranges only does not enter the log.
     public CompletableFuture<Result> txn(Transaction txn, boolean serializable, Caller caller) {
         if (isReadOnly(txn)) {
-            return read(serializable, reading(txn, caller));
+            ReadTask<Result> task = reading(txn, caller);
+            return serializable && isShort(txn) ? readInline(task) : read(serializable, task);
         }
         if (txn.hasFewKeys()) {
             return proposer.propose(txn);

@@ -11,15 +11,29 @@ import io.leme.gateway.keys.space.KeyRequest;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
+import io.leme.gateway.keys.store.Sender;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A method that works in the key space of a namespace.
 ///
 /// @param right that the filters check if the message of a call is not known
 /// @param waits whether a call may stay open
 /// @param decoder reads the message of a call, if it has only one
-record GrpcMethod(KeyRight right, boolean waits, Function<Request, KeyRequest> decoder) {
+/// @param onLoop does so for a call without a thread; null if each call needs one
+record GrpcMethod(
+        KeyRight right,
+        boolean waits,
+        Function<Request, KeyRequest> decoder,
+        @Nullable Function<byte[], LoopRequest> onLoop) {
+    /// Starts what a call without a thread does.
+    @FunctionalInterface
+    interface Start<T> {
+        CompletableFuture<MessageLite> start(T request, NamespaceKeys keys, Sender sender);
+    }
+
     /// Handles the message of a call.
     @FunctionalInterface
     interface Body<T, R> {
@@ -51,7 +65,8 @@ record GrpcMethod(KeyRight right, boolean waits, Function<Request, KeyRequest> d
                     T request = GrpcFrames.single(http, parser, maxBytes);
                     return new KeyRequest(
                             rights, (keys, caller) -> body.run(request, keys, caller));
-                });
+                },
+                null);
     }
 
     /// A method whose client sends a stream of messages.
@@ -63,6 +78,21 @@ record GrpcMethod(KeyRight right, boolean waits, Function<Request, KeyRequest> d
                             OpenCall call = keys.open(caller);
                             return GrpcReplies.stream(call, responses.apply(call));
                         });
-        return new GrpcMethod(right, true, _ -> request);
+        return new GrpcMethod(right, true, _ -> request, null);
+    }
+
+    /// The same method, also for calls without a thread. It must need only its one right.
+    <T extends GeneratedMessage> GrpcMethod orOnLoop(Parser<T> parser, Start<T> body) {
+        return new GrpcMethod(
+                right,
+                waits,
+                decoder,
+                message -> {
+                    T request = GrpcFrames.parse(parser, message);
+                    return new LoopRequest(
+                            List.of(right),
+                            message.length,
+                            (keys, sender) -> body.start(request, keys, sender));
+                });
     }
 }

@@ -69,9 +69,9 @@ public final class GrpcRoutes implements Handler {
             UnaryOperator<Request> front,
             SpaceContext context) {
         var callers = new KnownCallers(filters, spaces, decisions, front, context);
-        Map<String, Function<byte[], LoopRequest>> decoders = new KeyMethods(headers).onLoop();
         return (path, head) -> {
-            Function<byte[], LoopRequest> decoder = decoders.get(path);
+            GrpcMethod method = methods.get(path);
+            Function<byte[], LoopRequest> decoder = method == null ? null : method.onLoop();
             // The first header of a response reads an object.
             KnownCallers.Caller caller =
                     decoder == null || !headers.knowCluster() ? null : callers.find(head.get());

@@ -43,6 +43,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 
 /// The services KV, Watch and Lease of etcd, and Leme's History.
 record KeyMethods(GatewayHeaders headers) {
@@ -66,9 +67,25 @@ record KeyMethods(GatewayHeaders headers) {
         var watch =
                 new KeyRequest(
                         WATCH, (keys, caller) -> GrpcWatchStream.open(headers, keys, caller));
-        all.put("/etcdserverpb.Watch/Watch", new GrpcMethod(WATCH, true, _ -> watch));
-        all.put(LEASE + "LeaseGrant", unary(LeaseGrantRequest.parser(), UPDATE, this::grant));
-        all.put(LEASE + "LeaseRevoke", unary(LeaseRevokeRequest.parser(), DELETE, this::revoke));
+        all.put("/etcdserverpb.Watch/Watch", new GrpcMethod(WATCH, true, _ -> watch, null));
+        all.put(
+                LEASE + "LeaseGrant",
+                unary(LeaseGrantRequest.parser(), UPDATE, this::grant)
+                        .orOnLoop(
+                                LeaseGrantRequest.parser(),
+                                (request, keys, sender) ->
+                                        keys.leases()
+                                                .grant(request, sender)
+                                                .thenApply(headers::completed)));
+        all.put(
+                LEASE + "LeaseRevoke",
+                unary(LeaseRevokeRequest.parser(), DELETE, this::revoke)
+                        .orOnLoop(
+                                LeaseRevokeRequest.parser(),
+                                (request, keys, sender) ->
+                                        keys.leases()
+                                                .revoke(request.getID(), sender)
+                                                .thenApply(this::revoked)));
         all.put(LEASE + "LeaseKeepAlive", streaming(UPDATE, call -> sink -> keepAlive(call, sink)));
         all.put(
                 LEASE + "LeaseTimeToLive",
@@ -76,59 +93,6 @@ record KeyMethods(GatewayHeaders headers) {
         all.put(LEASE + "LeaseLeases", unary(LeaseLeasesRequest.parser(), LIST, this::leases));
         all.put("/lemepb.History/Locate", unary(LocateRequest.parser(), LIST, this::locate));
         all.put("/lemepb.History/Changes", unary(ChangesRequest.parser(), LIST, this::changes));
-    }
-
-    /// The decoders of the methods that can be served without a thread, by their paths.
-    Map<String, Function<byte[], LoopRequest>> onLoop() {
-        return Map.of(
-                KV + "Range", operationOnLoop(RangeRequest.parser(), Operations::of, this::range),
-                KV + "Put", operationOnLoop(PutRequest.parser(), Operations::of, this::put),
-                KV + "DeleteRange",
-                        operationOnLoop(DeleteRangeRequest.parser(), Operations::of, this::delete),
-                KV + "Txn", operationOnLoop(TxnRequest.parser(), Operations::of, this::txn),
-                LEASE + "LeaseGrant",
-                        message -> {
-                            LeaseGrantRequest request =
-                                    GrpcFrames.parse(LeaseGrantRequest.parser(), message);
-                            return new LoopRequest(
-                                    List.of(UPDATE),
-                                    message.length,
-                                    (keys, sender) ->
-                                            keys.leases()
-                                                    .grant(request, sender)
-                                                    .thenApply(headers::completed));
-                        },
-                LEASE + "LeaseRevoke",
-                        message -> {
-                            long id =
-                                    GrpcFrames.parse(LeaseRevokeRequest.parser(), message).getID();
-                            return new LoopRequest(
-                                    List.of(DELETE),
-                                    message.length,
-                                    (keys, sender) ->
-                                            keys.leases()
-                                                    .revoke(id, sender)
-                                                    .thenApply(this::revoked));
-                        });
-    }
-
-    private <T extends GeneratedMessage> Function<byte[], LoopRequest> operationOnLoop(
-            Parser<T> parser,
-            Function<T, RequestOp> convert,
-            BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
-        return message -> {
-            long bytes = GrpcFrames.cost(message, parser);
-            RequestOp operation = convert.apply(GrpcFrames.parse(parser, message));
-            return new LoopRequest(
-                    KeyRight.of(operation),
-                    bytes,
-                    (keys, sender) ->
-                            keys.start(operation, sender)
-                                    .thenApply(result ->
-                                            response.apply(
-                                                    result.response(),
-                                                    headers.at(result.revision()))));
-        };
     }
 
     private RangeResponse range(ResponseOp response, ResponseHeader header) {
@@ -183,18 +147,21 @@ record KeyMethods(GatewayHeaders headers) {
 
     private void keepAlive(OpenCall call, Reply.Sink sink) throws InterruptedException {
         NamespaceLeases leases = call.keys().leases();
+        Function<LeaseKeepAliveRequest, Message> renewal =
+                each ->
+                        Message.of(
+                                GrpcFrames.framed(
+                                        headers.completed(leases.keepAlive(each.getID()))));
         try (var requests = new GrpcInbound<>(call, LeaseKeepAliveRequest.parser(), RENEWALS)) {
             while (!requests.isEnded()) {
                 call.await();
-                call.send(
-                        sink,
-                        requests.take().stream()
-                                .gather(
-                                        Gatherers.mapConcurrent(
-                                                RENEWALS, each -> leases.keepAlive(each.getID())))
-                                .map(response ->
-                                        Message.of(GrpcFrames.framed(headers.completed(response))))
-                                .collect(Collectors.toCollection(ArrayList::new)));
+                List<LeaseKeepAliveRequest> taken = requests.take();
+                // A single renewal needs no further thread.
+                Stream<Message> renewed =
+                        taken.size() == 1
+                                ? taken.stream().map(renewal)
+                                : taken.stream().gather(Gatherers.mapConcurrent(RENEWALS, renewal));
+                call.send(sink, renewed.collect(Collectors.toCollection(ArrayList::new)));
             }
         }
     }
@@ -204,6 +171,8 @@ record KeyMethods(GatewayHeaders headers) {
             KeyRight usual,
             Function<T, RequestOp> convert,
             BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
+        Function<NamespaceKeys.Result, MessageLite> answer =
+                result -> response.apply(result.response(), headers.at(result.revision()));
         return new GrpcMethod(
                 usual,
                 false,
@@ -212,12 +181,16 @@ record KeyMethods(GatewayHeaders headers) {
                             convert.apply(GrpcFrames.single(http, parser, GrpcFrames.LARGE));
                     return new KeyRequest(
                             KeyRight.of(operation),
-                            (keys, caller) -> {
-                                NamespaceKeys.Result result = keys.run(operation, caller);
-                                return GrpcReplies.of(
-                                        response.apply(
-                                                result.response(), headers.at(result.revision())));
-                            });
+                            (keys, caller) ->
+                                    GrpcReplies.of(answer.apply(keys.run(operation, caller))));
+                },
+                message -> {
+                    long bytes = GrpcFrames.cost(message, parser);
+                    RequestOp operation = convert.apply(GrpcFrames.parse(parser, message));
+                    return new LoopRequest(
+                            KeyRight.of(operation),
+                            bytes,
+                            (keys, sender) -> keys.start(operation, sender).thenApply(answer));
                 });
     }
 }

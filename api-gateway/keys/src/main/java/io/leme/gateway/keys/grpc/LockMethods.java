@@ -20,6 +20,8 @@ import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.store.KeyErrors;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.keys.store.Sender;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.meta.status.StatusReason;
@@ -30,11 +32,13 @@ import io.leme.wire.election.ProclaimRequest;
 import io.leme.wire.election.ResignRequest;
 import io.leme.wire.lock.LockRequest;
 import io.leme.wire.lock.UnlockRequest;
+import io.leme.wire.lock.UnlockResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /// The services Lock and Election of etcd.
@@ -49,7 +53,8 @@ record LockMethods(GatewayHeaders headers) {
         all.put(LOCK + "Lock", waiting(LockRequest.parser(), SMALL, Recipes::lock));
         all.put(
                 LOCK + "Unlock",
-                brief(UnlockRequest.parser(), SMALL, List.of(DELETE), Recipes::unlock));
+                brief(UnlockRequest.parser(), SMALL, List.of(DELETE), Recipes::unlock)
+                        .orOnLoop(UnlockRequest.parser(), this::unlock));
         all.put(ELECTION + "Campaign", waiting(CampaignRequest.parser(), LARGE, Recipes::campaign));
         all.put(
                 ELECTION + "Proclaim",
@@ -64,6 +69,13 @@ record LockMethods(GatewayHeaders headers) {
                 ELECTION + "Observe",
                 GrpcMethod.of(
                         LeaderRequest.parser(), SMALL, List.of(WATCH, LIST), true, this::observe));
+    }
+
+    private CompletableFuture<MessageLite> unlock(
+            UnlockRequest request, NamespaceKeys keys, Sender sender) {
+        return keys.start(Operations.delete(request.getKey()), sender)
+                .thenApply(done ->
+                        UnlockResponse.newBuilder().setHeader(headers.at(done.revision())).build());
     }
 
     private <T extends GeneratedMessage> GrpcMethod brief(

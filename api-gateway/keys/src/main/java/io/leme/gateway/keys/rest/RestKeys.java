@@ -19,7 +19,6 @@ import io.leme.gateway.keys.store.SpaceLayout;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.wire.kv.KeyValue;
-import io.leme.wire.rpc.Compare;
 import io.leme.wire.rpc.DeleteRangeRequest;
 import io.leme.wire.rpc.LeaseGrantResponse;
 import io.leme.wire.rpc.PutRequest;
@@ -208,11 +207,7 @@ record RestKeys(RestTarget target, Request request) {
         }
         var txn =
                 TxnRequest.newBuilder()
-                        .addCompare(
-                                Compare.newBuilder()
-                                        .setKey(put.getKey())
-                                        .setTarget(Compare.CompareTarget.LEASE)
-                                        .setLease(lease))
+                        .addCompare(Operations.attachedTo(put.getKey(), lease))
                         .addSuccess(Operations.of(put.setLease(lease).build()));
         return Optional.of(keys.run(Operations.of(txn.build()), caller))
                 .filter(result -> result.response().getResponseTxn().getSucceeded())

@@ -51,14 +51,14 @@ public final class KeySpaces implements AutoCloseable {
     ///
     /// @throws ApiException NotFound if there is no such namespace
     public <T> T with(String namespace, Function<NamespaceKeys, T> work) {
-        NamespaceKeys keys = find(namespace);
-        try {
-            return work.apply(keys);
-        } catch (ApiException failure) {
-            if (!keys.guard().isEnded() || !failure.is(StatusReason.NOT_FOUND)) {
-                throw failure;
+        for (NamespaceKeys keys = find(namespace, true); ; keys = find(namespace, false)) {
+            try {
+                return work.apply(keys);
+            } catch (ApiException failure) {
+                if (!keys.guard().isEnded() || !failure.is(StatusReason.NOT_FOUND)) {
+                    throw failure;
+                }
             }
-            return work.apply(find(namespace));
         }
     }
 
@@ -89,7 +89,8 @@ public final class KeySpaces implements AutoCloseable {
         spaces.values().forEach(each -> each.keys.translation().leases().forget());
     }
 
-    private NamespaceKeys find(String name) {
+    /// @param cached whether a namespace that is not in use may be taken from the cache
+    private NamespaceKeys find(String name, boolean cached) {
         long now = context.nanoTime().getAsLong();
         InUse known = spaces.get(name);
         if (known != null && known.keys.isEnded()) {
@@ -101,7 +102,7 @@ public final class KeySpaces implements AutoCloseable {
                 throw KeyErrors.rejected(
                         ErrorCode.UNIMPLEMENTED, "etcdserver: " + KeyErrors.NO_SPACES);
             }
-            ApiObject namespace = context.namespace(name);
+            ApiObject namespace = cached ? context.cachedNamespace(name) : context.namespace(name);
             known =
                     spaces.computeIfAbsent(
                             name, _ -> new InUse(new NamespaceKeys(context, namespace), now));

@@ -43,9 +43,14 @@ final class KeyUsage {
         this.space = Space.newBuilder().setPrefix(layout.space()).build();
     }
 
-    SpaceUsage read() {
+    /// @param local whether what the answering member has will do
+    SpaceUsage read(boolean local) {
         long nanos = context.nanoTime().getAsLong();
-        SpaceUsage usage = context.store().read(SpacesGrpc.getUsageMethod(), space);
+        SpaceUsage usage =
+                context.store()
+                        .read(
+                                SpacesGrpc.getUsageMethod(),
+                                space.toBuilder().setSerializable(local).build());
         last = new Reading(usage, nanos);
         return usage;
     }
@@ -64,7 +69,7 @@ final class KeyUsage {
         written = false;
         Amounts before = reported;
         try {
-            reported = read().getUsed();
+            reported = read(true).getUsed();
         } catch (StoreException | ApiException unavailable) {
             written = true;
         }
@@ -91,6 +96,6 @@ final class KeyUsage {
         if (!sender.mayWait()) {
             throw KeyErrors.needsThread();
         }
-        return read();
+        return read(true);
     }
 }

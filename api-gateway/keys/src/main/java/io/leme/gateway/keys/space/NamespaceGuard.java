@@ -93,6 +93,11 @@ final class NamespaceGuard {
                 new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, UNMET));
     }
 
+    static boolean isUnmet(Throwable failure) {
+        return KeyErrors.cause(failure) instanceof StoreException store
+                && store.text().equals(UNMET);
+    }
+
     /// Does work on this thread, and again whenever it fails with [#unmet].
     <T> T await(Function<Sender, CompletableFuture<T>> work, Author author) {
         while (true) {
@@ -110,8 +115,7 @@ final class NamespaceGuard {
         try {
             return Optional.of(work.apply(context.store().waiting(author)).join());
         } catch (CompletionException failure) {
-            if (!(failure.getCause() instanceof StoreException store
-                    && store.text().equals(UNMET))) {
+            if (!isUnmet(failure)) {
                 throw failure.getCause() instanceof RuntimeException cause ? cause : failure;
             }
         }

@@ -124,7 +124,7 @@ public final class NamespaceKeys {
     }
 
     public Amounts usage() {
-        return usage.read().getUsed();
+        return usage.read(false).getUsed();
     }
 
     /// See [KeyUsage#sweep].

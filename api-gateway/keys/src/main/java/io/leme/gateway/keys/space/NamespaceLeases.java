@@ -2,6 +2,7 @@ package io.leme.gateway.keys.space;
 
 import com.google.protobuf.ByteString;
 import io.leme.client.error.ErrorReason;
+import io.leme.client.kv.Author;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.KeyTranslation;
@@ -24,20 +25,19 @@ import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveResponse;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
-import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.space.RecordedGrant;
 import io.leme.wire.space.SpacesGrpc;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongUnaryOperator;
 
 /// The leases of one namespace. It owns a lease while it has the lease's record: a key that is
-/// attached to it, and ends with it. Every call that names a lease reads that record first.
+/// attached to it, and ends with it. A put compares that record, and every other call takes the
+/// stored ID of the lease from it. So none can reach a lease of another namespace.
 ///
 /// Threads: any.
 public final class NamespaceLeases {
@@ -81,21 +81,14 @@ public final class NamespaceLeases {
 
     /// Grants a lease like the one of a record, unless the namespace has that ID.
     void grantLike(String earlier, long id, KeyCaller caller) {
-        if (record(id).getKvsCount() == 0) {
+        if (guard.read(recordOf(id).build()).getKvsCount() == 0) {
             var request = LeaseGrantRequest.newBuilder().setID(id).setTTL(secondsIn(earlier));
             var _ = grant(request.build(), earlier.endsWith(IMPLICIT) ? IMPLICIT : "", caller);
         }
     }
 
     private LeaseGrantResponse grant(LeaseGrantRequest request, String mark, KeyCaller caller) {
-        while (true) {
-            Optional<LeaseGrantResponse> granted =
-                    guard.attempt(sender -> grant(request, mark, sender), caller.author());
-            if (granted.isPresent()) {
-                return granted.get();
-            }
-            ids.prepareGrant();
-        }
+        return guard.await(sender -> grant(request, mark, sender), caller.author());
     }
 
     public CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Sender sender) {
@@ -112,27 +105,29 @@ public final class NamespaceLeases {
         if (id == LeaseIds.NEVER_GRANTED) {
             throw KeyErrors.of(ErrorReason.LEASE_EXISTS);
         }
-        LeaseIds known = ids.withoutReads();
-        if (!known.isKnown()) {
-            return NamespaceGuard.unmet();
-        }
         var grant =
                 RecordedGrant.newBuilder()
-                        .setId(known.stored(id))
                         .setTtl(request.getTTL())
                         .addCompare(guard.unchanged(true, sender))
-                        .addCompare(known.unchanged())
                         .setKey(layout.lease(id))
                         .setValue(ByteString.copyFromUtf8(request.getTTL() + mark));
-        return sender.write(SpacesGrpc.getGrantMethod(), grant.build())
+        return ids.prepared(step ->
+                        guard.run(step, List.of(), sender).thenApply(NamespaceGuard.Done::response))
+                .thenCompose(known ->
+                        sender.write(
+                                SpacesGrpc.getGrantMethod(),
+                                grant.setId(known.stored(id))
+                                        .addCompare(known.unchanged())
+                                        .build()))
                 .exceptionallyCompose(failure ->
                         CompletableFuture.failedFuture(KeyLimits.explain(failure, guard.name())))
                 .thenCompose(granted -> {
                     usage.noteWrite();
-                    return granted.getID() == 0
-                            ? NamespaceGuard.unmet()
-                            : CompletableFuture.completedFuture(
-                                    granted.toBuilder().setID(id).build());
+                    if (granted.getID() == 0) {
+                        ids.forget();
+                        return NamespaceGuard.unmet();
+                    }
+                    return CompletableFuture.completedFuture(granted.toBuilder().setID(id).build());
                 });
     }
 
@@ -151,8 +146,8 @@ public final class NamespaceLeases {
         return id != 0
                 && Operations.first(record(id))
                         .filter(each -> each.getValue().toStringUtf8().equals(seconds + IMPLICIT))
-                        .isPresent()
-                && keepAlive(id).getTTL() > 0;
+                        .filter(each -> renew(each) > 0)
+                        .isPresent();
     }
 
     /// @return the revision of the store
@@ -161,11 +156,10 @@ public final class NamespaceLeases {
     }
 
     public CompletableFuture<Long> revoke(long id, Sender sender) {
-        var record = RangeRequest.newBuilder().setKey(layout.lease(id)).build();
-        return guard.run(Operations.of(record), List.of(), sender)
+        return record(id, sender)
                 .thenCompose(found -> {
                     KeyValue owned =
-                            Operations.first(found.response().getResponseRange())
+                            Operations.first(found)
                                     .orElseThrow(() -> KeyErrors.of(ErrorReason.LEASE_NOT_FOUND));
                     return sender.write(
                             LeaseGrpc.getLeaseRevokeMethod(),
@@ -185,76 +179,60 @@ public final class NamespaceLeases {
         }
         Cleanup.attempt(
                 "release a lease",
-                () -> {
-                    boolean implicit =
-                            Operations.first(record(id))
-                                    .filter(each ->
-                                            each.getValue().toStringUtf8().endsWith(IMPLICIT))
-                                    .isPresent();
-                    if (implicit
-                            && timeToLive(
-                                                    LeaseTimeToLiveRequest.newBuilder()
-                                                            .setID(id)
-                                                            .setKeys(true)
-                                                            .build())
-                                            .getKeysCount()
-                                    == 0) {
-                        store.revokeIfPresent(ids.stored(id));
-                    }
-                });
+                () ->
+                        Operations.first(record(id))
+                                .filter(each -> each.getValue().toStringUtf8().endsWith(IMPLICIT))
+                                .filter(each -> timeToLive(each, true).getKeysCount() == 0)
+                                .ifPresent(each -> store.revokeIfPresent(each.getLease())));
     }
 
-    /// The time to live is 0 if the namespace has no such lease. Only the lack of a record needs
-    /// the quorum, because the leader refuses to renew a lease that has ended.
+    /// The time to live is 0 if the namespace has no such lease.
     public LeaseKeepAliveResponse keepAlive(long id) {
-        RangeResponse record =
-                guard.readLocally(RangeRequest.newBuilder().setKey(layout.lease(id)))
-                        .filter(found -> found.getKvsCount() > 0)
-                        .orElseGet(() -> record(id));
-        long seconds =
-                record.getKvsCount() == 0
-                        ? 0
-                        : store.read(
-                                        LeaseGrpc.getLeaseKeepAliveMethod(),
-                                        LeaseKeepAliveRequest.newBuilder()
-                                                .setID(ids.stored(id))
-                                                .build())
-                                .getTTL();
+        RangeResponse record = record(id);
         return LeaseKeepAliveResponse.newBuilder()
-                .setHeader(header(record.getHeader().getRevision()))
+                .setHeader(record.getHeader())
                 .setID(id)
-                .setTTL(seconds)
+                .setTTL(Operations.first(record).map(this::renew).orElse(0L))
                 .build();
+    }
+
+    private long renew(KeyValue record) {
+        var request = LeaseKeepAliveRequest.newBuilder().setID(record.getLease());
+        return store.read(LeaseGrpc.getLeaseKeepAliveMethod(), request.build()).getTTL();
     }
 
     /// The time to live is -1 if the namespace has no such lease.
     public LeaseTimeToLiveResponse timeToLive(LeaseTimeToLiveRequest request) {
         RangeResponse record = record(request.getID());
-        var response =
-                LeaseTimeToLiveResponse.newBuilder()
-                        .setHeader(header(record.getHeader().getRevision()))
-                        .setID(request.getID());
-        if (record.getKvsCount() == 0) {
-            return response.setTTL(-1).build();
-        }
+        return Operations.first(record)
+                .map(each -> timeToLive(each, request.getKeys()))
+                .orElse(
+                        LeaseTimeToLiveResponse.newBuilder()
+                                .setHeader(record.getHeader())
+                                .setTTL(-1))
+                .setID(request.getID())
+                .build();
+    }
+
+    private LeaseTimeToLiveResponse.Builder timeToLive(KeyValue record, boolean withKeys) {
+        var request =
+                LeaseTimeToLiveRequest.newBuilder().setID(record.getLease()).setKeys(withKeys);
         LeaseTimeToLiveResponse stored =
-                store.read(
-                        LeaseGrpc.getLeaseTimeToLiveMethod(),
-                        request.toBuilder().setID(ids.stored(request.getID())).build());
-        stored.getKeysList().stream()
-                .filter(layout::isKey)
-                .map(layout::local)
-                .forEach(response::addKeys);
-        return response.setTTL(stored.getTTL()).setGrantedTTL(stored.getGrantedTTL()).build();
+                store.read(LeaseGrpc.getLeaseTimeToLiveMethod(), request.build());
+        return stored.toBuilder()
+                .clearKeys()
+                .addAllKeys(
+                        stored.getKeysList().stream()
+                                .filter(layout::isKey)
+                                .map(layout::local)
+                                .toList());
     }
 
     /// In the order in which they expire, as in etcd. Only the store's own list has that order.
     public LeaseLeasesResponse list() {
         RangeResponse records =
                 guard.read(Operations.prefix(layout.leases()).setKeysOnly(true).build());
-        var response =
-                LeaseLeasesResponse.newBuilder()
-                        .setHeader(header(records.getHeader().getRevision()));
+        var response = LeaseLeasesResponse.newBuilder().setHeader(records.getHeader());
         Set<Long> own = new HashSet<>();
         records.getKvsList().forEach(each -> own.add(layout.leaseOf(each.getKey())));
         if (!own.isEmpty()) {
@@ -269,9 +247,9 @@ public final class NamespaceLeases {
         return response.build();
     }
 
-    /// Holds while the namespace owns a lease.
-    Compare isOwned(long id) {
-        return Operations.modRevision(layout.lease(id), Compare.CompareResult.GREATER, 0);
+    /// Holds while the namespace owns a lease, and the store knows it by that ID.
+    Compare isOwned(long id, long stored) {
+        return Operations.attachedTo(layout.lease(id), stored);
     }
 
     /// Translates the leases of one operation's puts. One that the namespace lacks becomes one that
@@ -282,16 +260,36 @@ public final class NamespaceLeases {
                 known.computeIfAbsent(
                         local,
                         id ->
-                                record(id).getKvsCount() > 0
-                                        ? ids.stored(id)
-                                        : LeaseIds.NEVER_GRANTED);
+                                Operations.first(record(id))
+                                        .map(KeyValue::getLease)
+                                        .orElse(LeaseIds.NEVER_GRANTED));
     }
 
     private RangeResponse record(long id) {
-        return guard.read(RangeRequest.newBuilder().setKey(layout.lease(id)).build());
+        return guard.await(sender -> record(id, sender), Author.NONE);
     }
 
-    private static ResponseHeader header(long revision) {
-        return ResponseHeader.newBuilder().setRevision(revision).build();
+    /// A record never changes, and the store refuses a lease that has ended. So only the lack of a
+    /// record needs a round of the quorum.
+    private CompletableFuture<RangeResponse> record(long id, Sender sender) {
+        return read(recordOf(id).setSerializable(true), sender)
+                .exceptionallyCompose(failure ->
+                        NamespaceGuard.isUnmet(failure)
+                                ? CompletableFuture.completedFuture(
+                                        RangeResponse.getDefaultInstance())
+                                : CompletableFuture.failedFuture(failure))
+                .thenCompose(local ->
+                        local.getKvsCount() > 0
+                                ? CompletableFuture.completedFuture(local)
+                                : read(recordOf(id), sender));
+    }
+
+    private CompletableFuture<RangeResponse> read(RangeRequest.Builder range, Sender sender) {
+        return guard.run(Operations.of(range.build()), List.of(), sender)
+                .thenApply(done -> done.response().getResponseRange());
+    }
+
+    private RangeRequest.Builder recordOf(long id) {
+        return RangeRequest.newBuilder().setKey(layout.lease(id));
     }
 }

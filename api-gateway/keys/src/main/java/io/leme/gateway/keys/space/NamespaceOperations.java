@@ -37,11 +37,12 @@ record NamespaceOperations(
         KeyTranslation known = translation.of(sender);
         LongUnaryOperator attachable =
                 lease -> {
-                    Compare exists = leases.isOwned(lease);
+                    long stored = known.leases().stored(lease);
+                    Compare exists = leases.isOwned(lease, stored);
                     if (!owned.contains(exists)) {
                         owned.add(exists);
                     }
-                    return known.leases().stored(lease);
+                    return stored;
                 };
         return start(operation, attachable, owned, sender);
     }

@@ -58,6 +58,15 @@ public record SpaceContext(
         return catalog.get().find(new GroupVersionResource("", "v1", plural)).orElseThrow();
     }
 
+    /// A namespace as the cache has it, which its guard corrects; see [#namespace] if it has none.
+    ApiObject cachedNamespace(String name) {
+        try {
+            return resource("namespaces").get(new NamespacedName("", name), "0");
+        } catch (ApiException missing) {
+            return namespace(name);
+        }
+    }
+
     /// The most recent state of a namespace.
     ///
     /// @throws ApiException NotFound

@@ -4,13 +4,15 @@ import static io.leme.common.space.LeaseRotation.rotate;
 
 import com.google.protobuf.ByteString;
 import io.leme.client.error.StoreException;
-import io.leme.client.kv.Author;
-import io.leme.wire.kv.KeyValue;
 import io.leme.wire.rpc.Compare;
-import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.rpc.TxnRequest;
-import java.util.Optional;
+import io.leme.wire.rpc.TxnResponse;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /// Translates the lease IDs of a namespace into those of the store, and back.
@@ -42,17 +44,41 @@ public final class LeaseIds {
         this.random = random;
     }
 
-    /// Makes sure that the offset is stored. A restore or a reset may have removed it.
-    public void prepareGrant() {
-        var fresh = ByteString.copyFromUtf8(Long.toString(random.nextLong(ORDERED)));
-        while (load() == UNKNOWN) {
-            var create =
-                    TxnRequest.newBuilder()
-                            .addCompare(Operations.createdAt(layout.offset(), 0))
-                            .addSuccess(Operations.put(layout.offset(), fresh, 0))
-                            .build();
-            var _ = store.write(KVGrpc.getTxnMethod(), create, Author.NONE);
+    /// The same IDs with an offset that is stored. It is looked for at the answering member, and
+    /// else created, because a restore or a reset may also have removed it.
+    ///
+    /// @param run runs an operation while the namespace exists
+    public CompletableFuture<LeaseIds> prepared(
+            Function<RequestOp, CompletableFuture<ResponseOp>> run) {
+        LeaseIds known = withoutReads();
+        if (known.isKnown()) {
+            return CompletableFuture.completedFuture(known);
         }
+        var fresh = ByteString.copyFromUtf8(Long.toString(random.nextLong(ORDERED)));
+        var create =
+                TxnRequest.newBuilder()
+                        .addCompare(Operations.createdAt(layout.offset(), 0))
+                        .addSuccess(Operations.put(layout.offset(), fresh, 0))
+                        .addFailure(Operations.get(layout.offset()));
+        return run.apply(Operations.of(read(true)))
+                .thenApply(found -> offsetIn(found.getResponseRange()))
+                .thenCompose(found ->
+                        found != UNKNOWN
+                                ? CompletableFuture.completedFuture(found)
+                                : run.apply(Operations.of(create.build()))
+                                        .thenApply(
+                                                done -> offsetAfter(done.getResponseTxn(), fresh)))
+                .thenApply(stored -> {
+                    known.offset = stored;
+                    offset = stored;
+                    return known;
+                });
+    }
+
+    private static long offsetAfter(TxnResponse creation, ByteString fresh) {
+        return creation.getSucceeded()
+                ? Long.parseLong(fresh.toStringUtf8())
+                : offsetIn(creation.getResponses(0).getResponseRange());
     }
 
     /// The same IDs for work that may not wait. They fail instead of reading the store.
@@ -63,7 +89,7 @@ public final class LeaseIds {
         return copy;
     }
 
-    public boolean isKnown() {
+    private boolean isKnown() {
         return offset != UNKNOWN;
     }
 
@@ -104,16 +130,24 @@ public final class LeaseIds {
         return known != UNKNOWN ? known : Math.max(0, load());
     }
 
+    /// An offset never changes, so only its absence needs a round of the quorum.
     private long load() {
         if (!reads) {
             throw KeyErrors.needsThread();
         }
-        Optional<KeyValue> found =
-                Operations.first(
-                        store.range(RangeRequest.newBuilder().setKey(layout.offset()).build()));
-        long loaded =
-                found.map(each -> Long.parseLong(each.getValue().toStringUtf8())).orElse(UNKNOWN);
+        long local = offsetIn(store.range(read(true)));
+        long loaded = local != UNKNOWN ? local : offsetIn(store.range(read(false)));
         offset = loaded;
         return loaded;
+    }
+
+    private RangeRequest read(boolean local) {
+        return RangeRequest.newBuilder().setKey(layout.offset()).setSerializable(local).build();
+    }
+
+    private static long offsetIn(RangeResponse found) {
+        return Operations.first(found)
+                .map(each -> Long.parseLong(each.getValue().toStringUtf8()))
+                .orElse(UNKNOWN);
     }
 }

@@ -72,6 +72,14 @@ public final class Operations {
                 .build();
     }
 
+    public static Compare attachedTo(ByteString key, long lease) {
+        return Compare.newBuilder()
+                .setKey(key)
+                .setTarget(Compare.CompareTarget.LEASE)
+                .setLease(lease)
+                .build();
+    }
+
     /// Whether the operation, or one at any depth in either branch of it, passes a test.
     public static boolean any(RequestOp operation, Predicate<RequestOp> test) {
         if (test.test(operation)) {

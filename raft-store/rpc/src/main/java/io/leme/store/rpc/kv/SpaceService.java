@@ -93,8 +93,7 @@ public final class SpaceService extends SpacesGrpc.SpacesImplBase {
     @Override
     public void usage(Space request, StreamObserver<SpaceUsage> observer) {
         Responder.send(
-                CallerCredentials.asCaller(
-                        callers, caller -> count(SpaceHeader.of(request).prefix(), caller)),
+                CallerCredentials.asCaller(callers, caller -> count(request, caller)),
                 count ->
                         SpaceUsage.newBuilder()
                                 .setUsed(
@@ -107,10 +106,11 @@ public final class SpaceService extends SpacesGrpc.SpacesImplBase {
                 observer);
     }
 
-    private CompletableFuture<SpaceCount> count(Bytes prefix, Caller caller) {
+    private CompletableFuture<SpaceCount> count(Space space, Caller caller) {
+        Bytes prefix = SpaceHeader.of(space).prefix();
         return keyValues.range(
                 Range.of(KeyInterval.ofPrefix(prefix)),
-                false,
+                space.getSerializable(),
                 caller,
                 view -> SpaceCount.of(prefix, view.rows()));
     }

@@ -1,0 +1,204 @@
+package io.leme.launcher.keys;
+
+import static io.leme.client.kv.ByteSequence.utf8;
+import static io.leme.launcher.keys.TestCallers.caller;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.leme.client.LemeClient;
+import io.leme.common.recipe.Recipes;
+import io.leme.gateway.keys.space.CallerKeys;
+import io.leme.gateway.keys.space.KeyLimits;
+import io.leme.gateway.keys.space.KeySpaces;
+import io.leme.gateway.keys.space.NamespaceKeys;
+import io.leme.gateway.keys.space.NamespaceLeases;
+import io.leme.gateway.keys.space.SpaceContext;
+import io.leme.gateway.keys.store.KeyCalls;
+import io.leme.gateway.keys.store.Operations;
+import io.leme.gateway.registry.ResourceCatalog;
+import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
+import io.leme.launcher.cli.TestStore;
+import io.leme.machinery.memory.MemoryBudget;
+import io.leme.machinery.workqueue.WorkGate;
+import io.leme.wire.lock.LockRequest;
+import io.leme.wire.rpc.LeaseGrantRequest;
+import io.leme.wire.rpc.LeaseTimeToLiveRequest;
+import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RequestOp;
+import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.space.Space;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What key spaces take from a cache, or from one member, instead of asking the quorum.
+@Tag("server")
+class LocalReadsOfKeysTest {
+    private static final ByteString KEY = ByteString.copyFromUtf8("a");
+
+    @TempDir static Path folder;
+    @AutoClose private static TestStore store;
+
+    private final String prefix = "/" + UUID.randomUUID();
+    private volatile boolean unreachable;
+    private final StoredUids namespaces =
+            new StoredUids("namespaces", store::client, prefix, () -> unreachable);
+    @AutoClose private final KeySpaces spaces = spacesOn(store.client());
+
+    @BeforeAll
+    static void start() throws Exception {
+        store = new TestStore(folder);
+    }
+
+    @BeforeEach
+    void createNamespace() {
+        createNamespace("first-uid");
+    }
+
+    @Test
+    void theFirstUseOfANamespaceTakesItFromTheCache() {
+        namespaces.freezeCache("team");
+        unreachable = true;
+
+        assertThat(run(Operations.put(KEY, KEY, 0)).revision()).isPositive();
+    }
+
+    @Test
+    void aCacheThatHasTheNamespaceBeforeLeadsToThePresentOne() {
+        namespaces.freezeCache("team");
+        createNamespace("second-uid");
+
+        run(Operations.put(KEY, KEY, 0));
+
+        assertThat(store.client().kv().get(utf8("/kv" + prefix + "/second-uid/k/a")).kvs())
+                .hasSize(1);
+    }
+
+    @Test
+    void leasesAndLocksNeedAsManyRoundsOfTheQuorumAsInEtcd() throws Exception {
+        long _ = spaces.with("team", keys -> keys.leases().grantImplicit(60, caller()).getID());
+        try (var proxy = new RefusingProxy(store.endpoint(), "nothing");
+                var client = LemeClient.builder().endpoints("127.0.0.1:" + proxy.port()).build();
+                KeySpaces own = spacesOn(client)) {
+            NamespaceKeys keys = own.with("team", each -> each);
+            proxy.requests().clear();
+
+            long lease =
+                    keys.leases()
+                            .grant(LeaseGrantRequest.newBuilder().setTTL(600).build(), caller())
+                            .getID();
+            keys.run(Operations.put(KEY, KEY, lease), caller());
+            var recipes =
+                    new Recipes(
+                            new CallerKeys(
+                                    keys,
+                                    caller(),
+                                    at -> ResponseHeader.newBuilder().setRevision(at).build()));
+            assertThat(
+                            recipes.lock(
+                                            LockRequest.newBuilder()
+                                                    .setName(KEY)
+                                                    .setLease(lease)
+                                                    .build())
+                                    .ticket()
+                                    .heldAtOnce())
+                    .isPresent();
+            assertThat(keys.leases().keepAlive(lease).getTTL()).isEqualTo(600);
+            assertThat(
+                            keys.leases()
+                                    .timeToLive(
+                                            LeaseTimeToLiveRequest.newBuilder()
+                                                    .setID(lease)
+                                                    .build())
+                                    .getGrantedTTL())
+                    .isEqualTo(600);
+            keys.leases().release(lease);
+            keys.leases().revoke(lease, caller());
+
+            assertThat(proxy.requests())
+                    .filteredOn(each -> needsQuorum(each.getKey(), each.getValue()))
+                    .map(each -> each.getKey().replaceFirst(".*/", ""))
+                    .containsExactly(
+                            "Grant",
+                            "Txn",
+                            "Txn",
+                            "LeaseKeepAlive",
+                            "LeaseTimeToLive",
+                            "LeaseRevoke");
+        }
+    }
+
+    private static boolean needsQuorum(String method, ByteString request) {
+        try {
+            return switch (method) {
+                case "etcdserverpb.KV/Range" -> !RangeRequest.parseFrom(request).getSerializable();
+                case "etcdserverpb.KV/Txn" ->
+                        !TxnRequest.parseFrom(request)
+                                .getSuccess(0)
+                                .getRequestRange()
+                                .getSerializable();
+                case "lemepb.Spaces/Usage" -> !Space.parseFrom(request).getSerializable();
+                default -> method.contains("Lease") || method.contains("Spaces");
+            };
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new AssertionError(malformed);
+        }
+    }
+
+    @Test
+    void anOutdatedOffsetReachesNoLeaseOfAnotherOwner() {
+        NamespaceLeases leases = spaces.with("team", NamespaceKeys::leases);
+        var grant = LeaseGrantRequest.newBuilder().setID(7).setTTL(600).build();
+        leases.grant(grant, caller());
+        var record = utf8("/kv" + prefix + "/first-uid/l/0000000000000007");
+        long earlier = store.client().kv().get(record).first().orElseThrow().lease();
+        // Another gateway is reset and grants the ID again, and the stored one goes to a stranger.
+        store.client().leases().revoke(earlier);
+        store.client().kv().put(utf8("/kv" + prefix + "/first-uid/offset"), utf8("1000"));
+        try (KeySpaces other = spacesOn(store.client())) {
+            other.with("team", keys -> keys.leases().grant(grant, caller()));
+        }
+        store.client().leases().grant(3000, earlier);
+
+        run(Operations.put(KEY, KEY, 7));
+        assertThat(leases.keepAlive(7).getTTL()).isEqualTo(600);
+        leases.revoke(7, caller());
+
+        assertThat(run(Operations.get(KEY)).response().getResponseRange().getKvsList()).isEmpty();
+        assertThat(store.client().leases().timeToLive(earlier, false).grantedSeconds())
+                .isEqualTo(3000);
+        store.client().leases().revoke(earlier);
+    }
+
+    private KeySpaces spacesOn(LemeClient client) {
+        var memory = new MemoryBudget(32 << 20, System::nanoTime);
+        return new KeySpaces(
+                new SpaceContext(
+                        new KeyCalls(client, true, WorkGate.NONE, memory),
+                        new GrpcSpaceWatches(client),
+                        prefix,
+                        () -> new ResourceCatalog(List.of(namespaces)),
+                        new KeyLimits(),
+                        () -> 0,
+                        System::nanoTime,
+                        new Random()),
+                _ -> {});
+    }
+
+    private void createNamespace(String uid) {
+        store.client().kv().put(utf8(prefix + "/namespaces/team"), utf8(uid));
+    }
+
+    private NamespaceKeys.Result run(RequestOp operation) {
+        return spaces.with("team", keys -> keys.run(operation, caller()));
+    }
+}
