@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /// One unary request, and its attempts one after the other.
 ///
 /// Attempts end on network threads, backoffs on the timer thread. Only one of them runs at a time,
-/// and each passes the state to the next. The caller's thread reads only `current`, to cancel it.
+/// and each passes the state to the next.
 ///
 /// @param <ReqT> the request message
 /// @param <RespT> the response message
@@ -55,7 +55,6 @@ final class UnaryRequest<ReqT, RespT, T> {
     private int logins;
     private int failures;
     private @Nullable StoreException lastFailure;
-    private volatile @Nullable ClientCall<ReqT, RespT> current;
 
     UnaryRequest(
             UnaryCalls calls,
@@ -119,16 +118,8 @@ final class UnaryRequest<ReqT, RespT, T> {
     }
 
     CompletableFuture<T> start() {
-        var unused = result.whenComplete((value, failure) -> cancelCallIfAbandoned());
         attempt();
         return result;
-    }
-
-    private void cancelCallIfAbandoned() {
-        ClientCall<ReqT, RespT> call = current;
-        if (result.isAbandoned() && call != null) {
-            call.cancel("cancelled by the caller", null);
-        }
     }
 
     private void attempt() {
@@ -172,14 +163,19 @@ final class UnaryRequest<ReqT, RespT, T> {
         }
         ClientCall<ReqT, RespT> call =
                 calling.newCall(method, awaited ? options.withExecutor(Runnable::run) : options);
-        current = call;
         ResponseObserver observer = new ResponseObserver(member, tracer);
         if (oneMember || calls.context().pool().members().size() == 1) {
             ClientCalls.asyncUnaryCall(call, message, observer);
         } else {
             member.calls().send(call, message, observer);
         }
-        cancelCallIfAbandoned();
+        // Added afterwards, because gRPC throws if a call is cancelled while it is being sent.
+        var unused =
+                result.whenComplete((value, failure) -> {
+                    if (result.isAbandoned()) {
+                        call.cancel("cancelled by the caller", null);
+                    }
+                });
     }
 
     private long nanosLeft() {
