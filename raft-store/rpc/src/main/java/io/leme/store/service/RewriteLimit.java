@@ -38,13 +38,13 @@ public final class RewriteLimit {
     private final LongSupplier usedBytes;
     private final Ticker ticker;
 
-    /// Only those that are not empty.
+    /// Empty ones are removed at the next measurement.
     private final Map<Bytes, Bucket> buckets = new HashMap<>();
 
     private long measuredNanos;
     private long freeBytes;
 
-    /// Taken since the last measurement.
+    /// What all spaces have taken since the last measurement.
     private long unmeasuredBytes;
 
     private static final class Bucket {
@@ -89,13 +89,13 @@ public final class RewriteLimit {
         if (bucket.bytes + bytes > bucket.capacityBytes) {
             throw new StoreErrorException(StoreError.TOO_MANY_REWRITES);
         }
-        // Each space gets half of what is left, so all together can't fill the store. Those that
-        // write much stop earlier, because the size of the state is only an estimate.
-        double kept =
+        // A space may take only half of what is left, so all together can't fill the store. One
+        // that writes much also leaves a margin, because the size of the state is an estimate.
+        double margin =
                 bucket.bytes + bytes > quotaBytes / 1024.0
                         ? Math.max(quotaBytes / 16, STEP_BYTES)
                         : 0;
-        if (bucket.bytes + bytes > (freeBytes - COPIES * unmeasuredBytes - kept) / 2) {
+        if (bucket.bytes + bytes > (freeBytes - COPIES * unmeasuredBytes - margin) / 2) {
             throw new StoreErrorException(StoreError.NO_ROOM_FOR_SPACES);
         }
         bucket.bytes += bytes;

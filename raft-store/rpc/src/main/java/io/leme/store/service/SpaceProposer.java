@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 /// space to their commands.
 ///
 /// Until the state has the format for that, it checks the limits itself. That is approximate: it
-/// misses the writes in flight, and those through other members since it has scanned the space.
+/// misses the writes that were in flight at its last scan of the space, and those through other
+/// members since then.
 ///
 /// Threads: any.
 public final class SpaceProposer implements AuthoredProposer {
@@ -134,7 +135,7 @@ public final class SpaceProposer implements AuthoredProposer {
                 : command;
     }
 
-    /// Takes two rounds for a lease with its key.
+    /// The old format has no command for a lease with its key, so that takes two.
     private static CompletableFuture<Result> inOldFormat(Command command, Proposer next) {
         if (!(command instanceof WrappedCommand.WithLease(GrantLease grant, Transaction txn))) {
             return next.propose(command);
@@ -174,7 +175,7 @@ public final class SpaceProposer implements AuthoredProposer {
         return bytes;
     }
 
-    /// @param asCaller is checked first, because a refusal tells about keys
+    /// @param asCaller has its permissions checked first, because a refusal reveals the usage
     private SpaceCount read(Command asCaller, WrappedCommand.InSpace limited, boolean exact) {
         try (ReadView view = state.open()) {
             Reader rows = view.rows();

@@ -38,7 +38,7 @@ public final class EventField {
         }
     }
 
-    /// As it is stored.
+    /// The stored key, also if the event is encoded without the prefix of its space.
     public Bytes key() {
         return key;
     }

@@ -13,13 +13,13 @@ final class EventFragmenter {
         this.fragmentBytes = maxRequestBytes + FRAGMENT_OVERHEAD;
     }
 
-    /// Sends or queues a piece. Returns false when the queue of the client is full or the piece is
-    /// too large for it; the watcher's `next` is then the first revision of the piece.
+    /// Sends or queues a piece. Returns false when the queue of the client is full or the piece
+    /// ends the watcher; the watcher's `next` is then the first revision of the piece.
     ///
     /// @param revision for the response header
     boolean offer(HubWatcher watcher, RevisionBatcher.Piece piece, long revision) {
         WatchSendQueue queue = watcher.stream.sendQueue;
-        if (watcher.isTooLarge(piece) || !queue.takesEvents(piece.events())) {
+        if (watcher.endAt(piece) > 0 || !queue.takesEvents(piece.events())) {
             watcher.next = piece.first();
             return false;
         }

@@ -152,9 +152,9 @@ final class HistoryDelivery {
         long bytes = 0;
         watcher.next = Math.max(before, chunk.next());
         for (RevisionBatcher.Piece piece : chunk.pieces()) {
-            if (piece.first() < watcher.firstShown || watcher.isTooLarge(piece)) {
-                long resumable = watcher.isTooLarge(piece) ? piece.last() + 1 : 0;
-                listener.compacted(watcher, Math.max(resumable, watcher.firstShown));
+            long end = watcher.endAt(piece);
+            if (end > 0) {
+                listener.compacted(watcher, end);
                 return;
             }
             bytes += piece.events().bytes();

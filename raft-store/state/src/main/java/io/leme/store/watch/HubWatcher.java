@@ -11,6 +11,8 @@ final class HubWatcher {
     EventSelection selection;
     final boolean progressNotify;
     final boolean fragment;
+
+    /// See [WatcherSpec#firstShown].
     final long firstShown;
 
     /// The next revision to send. Events of earlier ones were sent, or not requested.
@@ -43,8 +45,12 @@ final class HubWatcher {
         this.next = next;
     }
 
-    boolean isTooLarge(RevisionBatcher.Piece piece) {
-        return !fragment && piece.events().bytes() > stream.maxBatchBytes;
+    /// The compact revision with which the watcher has to end instead of getting a piece, or 0.
+    long endAt(RevisionBatcher.Piece piece) {
+        if (!fragment && piece.events().bytes() > stream.maxBatchBytes) {
+            return Math.max(piece.last() + 1, firstShown);
+        }
+        return piece.first() < firstShown ? firstShown : 0;
     }
 
     boolean isSynced() {

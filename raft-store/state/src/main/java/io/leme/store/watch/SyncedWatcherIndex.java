@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Synced watchers by key and range, so that an event visits only the watchers that it matches.
-/// Each range has at most eight groups, and eight more in its space, which form a linked list.
+/// Synced watchers by key and range, so that an event visits only the watchers that it matches. The
+/// groups of a range form a linked list: at most eight, and eight more for its key space.
 final class SyncedWatcherIndex {
     private final Map<Bytes, WatcherGroup> byKey = new HashMap<>();
     private final IntervalTree<WatcherGroup> byRange = new IntervalTree<>();

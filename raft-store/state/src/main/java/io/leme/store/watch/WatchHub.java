@@ -48,6 +48,7 @@ public final class WatchHub implements AutoCloseable {
     private final HubEventLoop eventLoop;
     private final EventFragmenter fragmenter;
     private final HistoryDelivery history;
+    private final HistoryListener historyListener = new HistoryListener();
     private final SyncedWatcherIndex synced = new SyncedWatcherIndex();
     private final List<WatchSendQueue> unflushed = new ArrayList<>();
     private final Set<HubWatchStream> watching = new HashSet<>();
@@ -84,7 +85,7 @@ public final class WatchHub implements AutoCloseable {
         this.fragmenter = new EventFragmenter(maxRequestBytes);
         this.history =
                 new HistoryDelivery(
-                        views, encoder, history, this::run, fragmenter, new HistoryListener());
+                        views, encoder, history, this::run, fragmenter, historyListener);
         this.eventLoop = new HubEventLoop(this::deliver, this::resync, this::flush, failure);
     }
 
@@ -138,9 +139,8 @@ public final class WatchHub implements AutoCloseable {
         }
         changed = revision;
         eventLoop.run(() -> {
-            var listener = new HistoryListener();
             for (HubWatchStream stream : watching) {
-                stream.watchers.forEach(watcher -> listener.compacted(watcher, revision));
+                stream.watchers.forEach(watcher -> historyListener.compacted(watcher, revision));
             }
             delivered = revision;
             history.forgetIndex();
@@ -202,7 +202,7 @@ public final class WatchHub implements AutoCloseable {
             unsync(watcher, next);
         }
         if (next < request.firstRevision()) {
-            new HistoryListener().compacted(watcher, request.firstRevision());
+            historyListener.compacted(watcher, request.firstRevision());
         }
     }
 

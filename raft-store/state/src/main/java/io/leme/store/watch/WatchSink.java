@@ -1,7 +1,7 @@
 package io.leme.store.watch;
 
-/// Sends messages to a client. Called by the hub's thread only, which may be the one that applies,
-/// so it only passes them on to another thread.
+/// Sends messages to a client. Called by the hub's thread only. That may be the apply thread, so a
+/// sink must not block.
 public interface WatchSink {
     /// False while enough messages are waiting in the transport. The owner of the sink calls
     /// [HubWatchStream#ready] when that is over.

@@ -4,7 +4,7 @@ package io.leme.store.watch;
 /// means the next revision.
 ///
 /// @param firstRevision the watcher ends as compacted if it starts before this
-/// @param firstShown or if it has an event before this
+/// @param firstShown the watcher ends as compacted if it has an event before this
 public record WatcherSpec(
         long id,
         EventSelection selection,

@@ -44,6 +44,24 @@ class WatchHubTest {
         }
     }
 
+    /// On a member that lags, hidden revisions are yet to come.
+    @Test
+    void aWatcherEndsAtAHiddenEventAlsoIfThatIsNew() {
+        try (HubUnderTest under = new HubUnderTest()) {
+            var sink = new RecordingSink();
+            var keys = new EventSelection(KeyInterval.single(Bytes.utf8("a")), false, false, false);
+            under.hub.open(sink).create(new WatcherSpec(7, keys, 2, false, false, 0, 9));
+            under.rest();
+
+            under.commit(new Change("a", Optional.of("1")));
+            under.rest();
+
+            assertThat(sink.take())
+                    .containsExactly(
+                            new WatchMessage.Created(7, 1), new WatchMessage.Compacted(7, 9));
+        }
+    }
+
     @Test
     void watchersOfASpaceShareEventsWithoutItsPrefix() {
         try (HubUnderTest under = new HubUnderTest()) {

@@ -50,7 +50,7 @@ public final class KeyWatchStream implements AutoCloseable {
     private List<byte[]> queue = new ArrayList<>();
     private long queuedBytes;
 
-    /// Of the responses that were taken last, which are on their way until the next are taken.
+    /// The size of the responses that were taken last. They count until the next are taken.
     private long takenBytes;
 
     private long chargedBytes;
@@ -59,7 +59,7 @@ public final class KeyWatchStream implements AutoCloseable {
     /// Whether [#confirmNamespace] has yet to run; only the sending thread has it.
     private boolean unconfirmed;
 
-    /// Whether it is left to [#confirmNamespace] to ask for the response after the next.
+    /// True until the first response of an unconfirmed stream, which asks for no further one.
     private boolean stopsAtNext;
 
     private volatile boolean started;
@@ -99,8 +99,9 @@ public final class KeyWatchStream implements AutoCloseable {
         return started;
     }
 
-    /// Lets the responses after the first one come, which has no events. A member that lags may
-    /// still have a namespace that was deleted before the call began, so this reads linearizably.
+    /// Reads the namespace linearizably, once, because a member that lags may still have one that
+    /// was deleted before the call began. Until then only the first response comes, which never has
+    /// events.
     public void confirmNamespace() {
         if (unconfirmed) {
             unconfirmed = false;
@@ -136,7 +137,7 @@ public final class KeyWatchStream implements AutoCloseable {
     /// A watcher may resume from history that its caller can't read, if it missed nothing there.
     private SpaceWatcher bounds(long start) {
         NamespaceKeys keys = call.keys();
-        // etcd lets a watcher start in the future. Here that is more likely a lost revision.
+        // etcd lets a watcher start in the future. After a rewind, such a revision is a lost one.
         if (storeWentBack && start > 1 && start > keys.revision() + 1) {
             throw goneBack();
         }
@@ -266,7 +267,7 @@ public final class KeyWatchStream implements AutoCloseable {
                 synchronized (KeyWatchStream.this) {
                     closed = true;
                 }
-                // This may be the thread that is opening the stream.
+                // Failing takes the lock of the call, whose holder may be waiting for this thread.
                 Thread.startVirtualThread(() -> call.fail(goneBack()));
             }
         }
@@ -324,8 +325,8 @@ public final class KeyWatchStream implements AutoCloseable {
             call.wake();
         }
 
-        /// Any other failure would be shown as the lack of a leader, upon which etcd's clients may
-        /// give up.
+        /// Passes on only the store's own refusals. A broken connection would be shown as the lack
+        /// of a leader, upon which etcd's clients may give up.
         @Override
         public void onEnd(RuntimeException end) {
             failure =

@@ -23,7 +23,7 @@ record RelayedSpace(WatchedSpace space, SpaceStream stream) {
     private static final Metadata.Key<String> CONFIRMATION =
             Metadata.Key.of("leme-space", Metadata.ASCII_STRING_MARSHALLER);
 
-    /// Empty also for a malformed header, which then is not confirmed.
+    /// Empty also for a malformed header. The gateway then gets no [#confirmation].
     static Optional<RelayedSpace> of(Metadata request, WatchHub hub) {
         byte[] header = request.get(SpaceHeader.KEY);
         try {
