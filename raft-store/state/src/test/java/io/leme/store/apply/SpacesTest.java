@@ -50,6 +50,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +90,53 @@ final class SpacesTest {
         assertThat(count("a/")).isEqualTo(new SpaceCount(new SpaceAmounts(3, 11, 1), 8));
         // Released states hold these very bytes.
         assertThat(storedRows()).isEqualTo(Map.of("spaces/a/", "030b0108"));
+    }
+
+    @Test
+    void anEntryCountsABoundedNumberOfEarlierKeysAndLimitsAreExactAfterTheLast() {
+        state.close();
+        Path directory = root.resolve("restarted");
+        state = new StateUnderTest(directory, BackendKind.MEMTABLE.factory());
+        state.apply(new RaiseFormat(StateFormat.SPACES, List.of()), put("a/l/1", ""));
+        state.apply(
+                IntStream.range(1000, 3500)
+                        .mapToObj(i -> put("a/k/" + i, ""))
+                        .toArray(Command[]::new));
+        Command refused = limited(0, NO_LIMIT, NO_LIMIT, put("a/k/new", ""));
+
+        assertThat(state.apply(refused, refused))
+                .containsOnly(exceeded("keys: requested 1, used 1024, limited to 0"));
+        assertThat(storedRows()).containsEntry("spaces/a/", "8008802000" + "04612f6b2f32303234");
+        assertThat(count("a/").used()).isEqualTo(new SpaceAmounts(2500, 10_000, 1));
+
+        // Two of these keys have been counted, and two have not.
+        state.apply(delete("a/k/2023"), delete("a/k/2024"), put("a/k/1", "x"), put("a/k/9", "x"));
+        state.reopen(directory);
+
+        assertThat(state.apply(refused))
+                .containsExactly(exceeded("keys: requested 1, used 2048, limited to 0"));
+        assertThat(state.apply(refused))
+                .containsExactly(exceeded("keys: requested 1, used 2500, limited to 0"));
+        assertThat(count("a/")).isEqualTo(scan("a/", keys()));
+    }
+
+    @Test
+    void spacesBeyondThoseInMemoryHaveRowsToo() {
+        for (int first = 0; first < 66_000; first += 6000) {
+            state.apply(
+                    IntStream.range(first, first + 6000)
+                            .mapToObj(i -> unlimited(i + "/", txn()))
+                            .toArray(Command[]::new));
+        }
+
+        state.apply(unlimited("a/", put("a/k/a", "")));
+        state.apply(put("a/k/b", "1"));
+
+        assertThat(storedRows()).containsEntry("spaces/a/", "02030002");
+        assertThat(state.apply(limited(2, 9, 0, put("a/k/c", ""))))
+                .containsExactly(exceeded("keys: requested 1, used 2, limited to 2"));
+        state.apply(new Compact(2));
+        assertThat(storedRows()).containsOnlyKeys("spaces/a/");
     }
 
     @Test

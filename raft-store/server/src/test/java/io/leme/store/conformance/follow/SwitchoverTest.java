@@ -5,7 +5,10 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.ManagedChannel;
+import io.grpc.netty.NettyChannelBuilder;
 import io.leme.fixtures.Promised;
+import io.leme.store.SampleSpace;
 import io.leme.store.conformance.process.Tool;
 import io.leme.wire.follow.FollowGrpc;
 import io.leme.wire.follow.FollowStatus.Phase;
@@ -21,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 @Tag("server")
 class SwitchoverTest extends TwoSites {
@@ -67,6 +71,25 @@ class SwitchoverTest extends TwoSites {
         assertThatThrownBy(follower::abort).hasMessageContaining("too late");
         assertThat(follower.start().put("a", "")).isEqualTo(last + 1);
         assertThat(source.start().tryPut("a", "", 0).failedWith("corrupt cluster")).isTrue();
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = Site.ETCD, matches = ".+")
+    void theLimitsOfAKeySpaceHoldForForwardedWritesAndAfterAPromotion() throws Exception {
+        follow(FORWARD);
+        ManagedChannel standby =
+                NettyChannelBuilder.forAddress("127.0.0.1", follower.port).usePlaintext().build();
+        try {
+            SampleSpace.fill(standby);
+            SampleSpace.assertCounted(standby);
+
+            var _ = follower.promote(0);
+            source.close();
+
+            SampleSpace.assertCounted(standby);
+        } finally {
+            standby.shutdownNow();
+        }
     }
 
     @Test

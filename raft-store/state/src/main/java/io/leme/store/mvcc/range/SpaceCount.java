@@ -4,46 +4,70 @@ import io.leme.store.base.ArrayOutput;
 import io.leme.store.base.ByteInput;
 import io.leme.store.base.ByteSource;
 import io.leme.store.base.Bytes;
-import io.leme.store.base.KeyInterval;
 import io.leme.store.command.SpaceAmounts;
 import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
-import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// What a key space holds. Below its prefix, a key in `k/` counts with its bytes, a key in `l/`
 /// counts as a lease, and others count nothing.
 ///
 /// Row, in [Table#META] under `spaces/` and the prefix: keys, bytes, leases and `largestBytes`, in
-/// base 128.
+/// base 128, and then `uncounted`.
 ///
 /// @param largestBytes no key has more bytes; it falls only when the last key is deleted
-public record SpaceCount(SpaceAmounts used, long largestBytes) {
+/// @param uncounted the keys from this one on are not counted yet; empty if all are
+public record SpaceCount(SpaceAmounts used, long largestBytes, Bytes uncounted) {
     static final Bytes ROWS = Bytes.utf8("spaces/");
 
-    /// Reads the row of a space, or all its keys if it has none.
+    public SpaceCount(SpaceAmounts used, long largestBytes) {
+        this(used, largestBytes, Bytes.EMPTY);
+    }
+
+    /// The complete count of a space, for which all keys are read that its row lacks.
     public static SpaceCount of(Bytes prefix, Reader rows) {
+        SpaceCount count = Objects.requireNonNullElseGet(stored(prefix, rows), () -> begin(prefix));
+        return count.isComplete() ? count : count.continued(prefix, rows, () -> true);
+    }
+
+    static @Nullable SpaceCount stored(Bytes prefix, Reader rows) {
         Bytes row = rows.get(Table.META, rowKey(prefix));
-        return row == null ? scan(prefix, rows) : of(new ByteInput(row));
+        return row == null ? null : of(new ByteInput(row));
     }
 
     static SpaceCount of(ByteInput row) {
-        return new SpaceCount(
-                new SpaceAmounts(row.varint(), row.varint(), row.varint()), row.varint());
+        var used = new SpaceAmounts(row.varint(), row.varint(), row.varint());
+        return new SpaceCount(used, row.varint(), row.rest());
     }
 
-    private static SpaceCount scan(Bytes prefix, Reader rows) {
-        var count = new SpaceCount(SpaceAmounts.NONE, 0);
-        for (String folder : List.of("k/", "l/")) {
-            Bytes from = new ByteSource.Concatenation(prefix, Bytes.utf8(folder)).toBytes();
-            try (KeyCursor keys = new KeyReader(rows).latest(KeyInterval.ofPrefix(from))) {
-                while (keys.next()) {
-                    count = count.after(prefix, keys.key(), null, keys.version());
+    /// The count before the first key.
+    static SpaceCount begin(Bytes prefix) {
+        return new SpaceCount(SpaceAmounts.NONE, 0, below(prefix, "k/"));
+    }
+
+    boolean isComplete() {
+        return uncounted.isEmpty();
+    }
+
+    /// Counts further keys, for as long as `mayCount` allows one more.
+    SpaceCount continued(Bytes prefix, Reader rows, BooleanSupplier mayCount) {
+        var count = new SpaceCount(used, largestBytes);
+        try (KeyCursor keys = new KeyReader(rows).latest(uncounted, below(prefix, "l0"))) {
+            while (keys.next()) {
+                if (!mayCount.getAsBoolean()) {
+                    return new SpaceCount(count.used, count.largestBytes, keys.key());
                 }
+                count = count.after(prefix, keys.key(), null, keys.version());
             }
         }
         return count;
+    }
+
+    private static Bytes below(Bytes prefix, String name) {
+        return new ByteSource.Concatenation(prefix, Bytes.utf8(name)).toBytes();
     }
 
     /// What a key counts for in the space of `prefix`.
@@ -71,9 +95,13 @@ public record SpaceCount(SpaceAmounts used, long largestBytes) {
 
     SpaceCount after(
             Bytes prefix, Bytes key, @Nullable StoredVersion old, @Nullable StoredVersion next) {
+        if (!isComplete() && key.compareTo(uncounted) >= 0) {
+            return this;
+        }
         SpaceAmounts added = amounts(prefix, key, next);
         SpaceAmounts now = used.plus(added).minus(amounts(prefix, key, old));
-        return new SpaceCount(now, now.keys() == 0 ? 0 : Math.max(largestBytes, added.bytes()));
+        return new SpaceCount(
+                now, now.keys() == 0 ? 0 : Math.max(largestBytes, added.bytes()), uncounted);
     }
 
     static Bytes rowKey(Bytes prefix) {
@@ -86,6 +114,7 @@ public record SpaceCount(SpaceAmounts used, long largestBytes) {
         row.varint(used.bytes());
         row.varint(used.leases());
         row.varint(largestBytes);
+        row.raw(uncounted);
         return row.toBytes();
     }
 }

@@ -6,58 +6,79 @@ import io.leme.store.mvcc.revision.StoredVersion;
 import io.leme.store.storage.IndexedBatch;
 import io.leme.store.storage.Reader;
 import io.leme.store.storage.Table;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps a [SpaceCount] for each key space that a command has named, through all changes of keys,
 /// whoever makes them. Spaces may overlap. Used by the apply thread only.
 ///
-/// A count only saves a scan, which gives the same amounts. So a state without counts needs no
-/// migration, whether it is of an earlier release or was imported.
+/// A space may have keys when it is first named, as after an upgrade or an import. Each entry that
+/// names it then counts some more of them, so that apply never stalls. How far that has come
+/// decides about writes, so it depends only on the log.
 public final class SpaceCounter {
-    /// Bounds the heap. Further spaces are scanned for each command.
-    private static final int MAX_SPACES = 1 << 16;
+    /// For all spaces together.
+    private static final int COUNTED_KEYS_PER_ENTRY = 1024;
 
-    private final Map<Bytes, SpaceCount> counts = new HashMap<>();
-    private final Set<Bytes> changed = new HashSet<>();
+    /// Bounds the heap. Further counts are read from their rows.
+    private static final int MAX_CACHED = 1 << 16;
+
+    private final Map<Bytes, SpaceCount> cache = new HashMap<>();
+
+    /// The counts whose rows are yet to be written.
+    private final Map<Bytes, SpaceCount> changed = new HashMap<>();
+
+    private boolean cachesAll = true;
     private int longestPrefixBytes;
+    private int countedKeys;
 
     SpaceCounter(Reader rows) {
-        rows.forEachMeta(SpaceCount.ROWS, (key, row) -> add(key.rest(), SpaceCount.of(row)));
+        rows.forEachMeta(SpaceCount.ROWS, (key, row) -> keep(key.rest(), SpaceCount.of(row)));
     }
 
-    private void add(Bytes prefix, SpaceCount count) {
-        counts.put(prefix, count);
+    private void keep(Bytes prefix, SpaceCount count) {
         longestPrefixBytes = Math.max(longestPrefixBytes, prefix.length());
+        if (cache.replace(prefix, count) != null) {
+            return;
+        }
+        if (cache.size() < MAX_CACHED) {
+            // A copy, because the prefix may be a part of a whole log entry.
+            cache.put(Bytes.wrap(prefix.toArray()), count);
+        } else {
+            cachesAll = false;
+        }
     }
 
-    /// The count of a space, which is scanned if it is new.
-    public SpaceCount count(Bytes prefix, Reader rows) {
-        SpaceCount count = counts.get(prefix);
-        if (count == null) {
-            count = SpaceCount.of(prefix, rows);
-            if (counts.size() < MAX_SPACES) {
-                add(prefix, count);
-                changed.add(prefix);
-            }
+    private @Nullable SpaceCount find(Bytes prefix, Reader rows) {
+        SpaceCount count = changed.getOrDefault(prefix, cache.get(prefix));
+        return count != null || cachesAll ? count : SpaceCount.stored(prefix, rows);
+    }
+
+    /// What a space holds, or the part of that which has been counted so far.
+    public SpaceAmounts used(Bytes prefix, Reader rows) {
+        SpaceCount count =
+                Objects.requireNonNullElseGet(find(prefix, rows), () -> SpaceCount.begin(prefix));
+        if (!count.isComplete()) {
+            count = count.continued(prefix, rows, () -> countedKeys++ < COUNTED_KEYS_PER_ENTRY);
+            changed.put(prefix, count);
+            longestPrefixBytes = Math.max(longestPrefixBytes, prefix.length());
         }
-        return count;
+        return count.used();
     }
 
     /// Has to be called for each put and deletion. A version is null if the key does not exist.
-    public void changed(Bytes key, @Nullable StoredVersion old, @Nullable StoredVersion next) {
+    public void changed(
+            Bytes key, @Nullable StoredVersion old, @Nullable StoredVersion next, Reader rows) {
         for (int at = Math.min(longestPrefixBytes, key.length()); at > 0; at--) {
             if (SpaceCount.hasFolderAt(key, at)) {
                 Bytes prefix = Bytes.slice(key.unsafeArray(), 0, at);
-                SpaceCount before = counts.get(prefix);
+                SpaceCount before = find(prefix, rows);
                 SpaceCount after = before == null ? null : before.after(prefix, key, old, next);
                 if (after != null && !after.equals(before)) {
-                    counts.put(prefix, after);
-                    changed.add(prefix);
+                    changed.put(prefix, after);
                 }
             }
         }
@@ -66,19 +87,32 @@ public final class SpaceCounter {
     /// Forgets the empty spaces. That waits for a compaction, because a space with one lock is
     /// empty after each use, and each scan would pass all keys that it has deleted.
     public void dropEmpty(IndexedBatch rows) {
-        for (Bytes prefix : List.copyOf(counts.keySet())) {
-            if (count(prefix, rows).used().equals(SpaceAmounts.NONE)) {
-                counts.remove(prefix);
-                changed.remove(prefix);
-                rows.delete(Table.META, SpaceCount.rowKey(prefix));
-            }
+        write(rows);
+        List<Bytes> empty = new ArrayList<>();
+        rows.forEachMeta(
+                SpaceCount.ROWS,
+                (key, row) -> {
+                    if (SpaceCount.of(row).used().equals(SpaceAmounts.NONE)) {
+                        empty.add(key.rest());
+                    }
+                });
+        for (Bytes prefix : empty) {
+            cache.remove(prefix);
+            rows.delete(Table.META, SpaceCount.rowKey(prefix));
         }
     }
 
+    /// Has to be called at the end of each log entry.
     void writeCounts(IndexedBatch rows) {
-        for (Bytes prefix : changed) {
-            rows.put(Table.META, SpaceCount.rowKey(prefix), count(prefix, rows).toRow());
-        }
+        write(rows);
+        countedKeys = 0;
+    }
+
+    private void write(IndexedBatch rows) {
+        changed.forEach((prefix, count) -> {
+            rows.put(Table.META, SpaceCount.rowKey(prefix), count.toRow());
+            keep(prefix, count);
+        });
         changed.clear();
     }
 }

@@ -11,6 +11,7 @@ import io.leme.store.command.Put;
 import io.leme.store.command.Range;
 import io.leme.store.command.Result;
 import io.leme.store.command.RevokeLease;
+import io.leme.store.command.SpaceAmounts;
 import io.leme.store.command.Transaction;
 import io.leme.store.command.TxnOperation;
 import io.leme.store.command.VersionedKeyValue;
@@ -22,7 +23,6 @@ import io.leme.store.mvcc.range.KeyCounter;
 import io.leme.store.mvcc.range.KeyReader;
 import io.leme.store.mvcc.range.MemoryLimit;
 import io.leme.store.mvcc.range.RangeQuery;
-import io.leme.store.mvcc.range.SpaceCount;
 import io.leme.store.mvcc.revision.OmittedEvents;
 import io.leme.store.mvcc.revision.RevisionEvents;
 import io.leme.store.mvcc.revision.RevisionStamp;
@@ -216,8 +216,8 @@ public final class KeySpaceWriter {
 
     /// As [SpaceCheck#growth]. The space is counted from now on.
     public void requireRoom(LimitedSpace space, TxnOperation write) {
-        SpaceCount count = counter.spaces().count(space.prefix(), rows);
-        var _ = new SpaceCheck(space, count.used(), keys).growth(write);
+        SpaceAmounts used = counter.spaces().used(space.prefix(), rows);
+        var _ = new SpaceCheck(space, used, keys).growth(write);
     }
 
     private Result answer(Mutation mutation, Result result) {

@@ -276,7 +276,7 @@ final class Mutation {
         rows.put(Table.LIVE, key, row);
         latest.put(key, row);
         counter.sizes().written(key, value.length());
-        counter.spaces().changed(key, current, next);
+        counter.spaces().changed(key, current, next, rows);
         moveLease(key, current == null ? 0 : current.lease(), lease);
 
         VersionedKeyValue kv = next.toKeyValue(key);
@@ -292,7 +292,7 @@ final class Mutation {
         rows.delete(Table.LIVE, key);
         latest.remove(key);
         counter.deleted(key);
-        counter.spaces().changed(key, current, null);
+        counter.spaces().changed(key, current, null, rows);
         moveLease(key, current.lease(), 0);
 
         memoryBytes += MemoryLimit.ofChange(key, (KEY_COPIES - 1) * key.length());
