@@ -6,7 +6,9 @@ import io.leme.store.config.StoreSettings;
 import io.leme.store.rpc.SnapshotDownload;
 import io.leme.store.server.BackupImport;
 import io.leme.testbed.cluster.ServerPorts;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,15 @@ public final class TestStore implements AutoCloseable {
                 (reason, cause) -> {
                     throw new AssertionError(reason, cause);
                 });
+    }
+
+    /// Takes an image of the data directory of an idle store.
+    public static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
     }
 
     public String endpoint() {

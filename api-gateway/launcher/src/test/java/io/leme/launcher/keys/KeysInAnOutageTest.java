@@ -12,7 +12,9 @@ import io.grpc.Channel;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
+import io.leme.client.kv.ByteSequence;
 import io.leme.launcher.cli.ConfiguredGateway;
+import io.leme.launcher.cli.TestStore;
 import io.leme.testbed.cluster.Link;
 import io.leme.testbed.cluster.LinkProxy;
 import io.leme.wire.lock.LockGrpc;
@@ -45,6 +47,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A gateway that loses its store or stops, beside one that works.
 @Tag("server")
@@ -193,6 +197,34 @@ class KeysInAnOutageTest {
         // After "no leader", such a client would not resume.
         assertThatThrownBy(strict::read)
                 .hasMessage("UNAVAILABLE: the store has ended the stream; resume it");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 50})
+    void aWatcherGetsNoEventOfAStoreThatHasGoneBack(int laterPuts, @TempDir Path folders)
+            throws Exception {
+        String key = "/kv/" + namespace + "/a";
+        var request = HttpRequest.newBuilder(URI.create(gateway.url() + key + "?watch=1")).build();
+        String uid = cluster.get("/api/v1/namespaces/" + namespace).at("/metadata/uid").asText();
+        var stored = ByteSequence.utf8("/kv/registry/" + uid + "/k/a");
+        try (var body =
+                gateway.client().http().send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            Iterator<String> lines = body.iterator();
+            TestStore.copy(folder.resolve("store"), folders.resolve("image"));
+            cluster.store().kv().put(stored, ByteSequence.utf8("lost"));
+            assertThat(lines.next()).contains("lost");
+
+            try (var older = new TestStore(folders.resolve("image"))) {
+                for (int i = 0; i < laterPuts; i++) {
+                    older.client().kv().put(stored, ByteSequence.utf8("another history"));
+                }
+                proxy.forwardTo(URI.create(older.endpoint()).getPort(), link);
+                proxy.closeConnections();
+
+                assertThat(lines.next()).contains("ERROR", "410", "gone back");
+                gateway.close();
+            }
+        }
     }
 
     @Test
