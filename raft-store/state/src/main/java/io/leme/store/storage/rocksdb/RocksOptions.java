@@ -33,7 +33,13 @@ final class RocksOptions implements AutoCloseable {
     /// of Leme could not read a checkpoint then.
     private static final int FORMAT_VERSION = 7;
 
-    private static final int DEFAULT_SHARDS = -1;
+    /// A shard of the cache holds at least this. RocksDB would make them as small as 512 KB, and
+    /// then read the index of a table file, which is of that size, again for each lookup.
+    private static final long MIN_SHARD_BYTES = 16 << 20;
+
+    /// Keys share long prefixes, above all those of a namespace. An index repeats them only once in
+    /// so many entries, and not in each.
+    private static final int INDEX_RESTART_INTERVAL = 8;
 
     /// Fraction of the cache that is reserved for index and filter blocks.
     private static final double INDEX_CACHE_FRACTION = 0.6;
@@ -109,7 +115,9 @@ final class RocksOptions implements AutoCloseable {
         this.compactsAtOpen = compactsAtOpen;
         loadLibrary();
         writeRate = new RateLimiter(INITIAL_BYTES_PER_SECOND, RATE_PERIOD_MICROS);
-        cache = new LRUCache(settings.cacheBytes(), DEFAULT_SHARDS, false, INDEX_CACHE_FRACTION);
+        int shardBits =
+                Long.SIZE - Long.numberOfLeadingZeros(settings.cacheBytes() / MIN_SHARD_BYTES / 2);
+        cache = new LRUCache(settings.cacheBytes(), shardBits, false, INDEX_CACHE_FRACTION);
         memtables = new WriteBufferManager(settings.memtableBytes(), cache);
         bloom = new BloomFilter(BLOOM_BITS_PER_KEY);
         database = database(settings);
@@ -182,6 +190,7 @@ final class RocksOptions implements AutoCloseable {
                         .setFormatVersion(FORMAT_VERSION)
                         .setBlockCache(cache)
                         .setBlockSize(blockBytes)
+                        .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL)
                         .setFilterPolicy(bloom)
                         .setCacheIndexAndFilterBlocks(true)
                         .setCacheIndexAndFilterBlocksWithHighPriority(true)

@@ -70,11 +70,11 @@ record RocksSettings(long cacheBytes, long memtableBytes, int backgroundJobs, in
                 cacheBytes, (long) (memtableBytes * (1 - chance / 4)), backgroundJobs, openFiles);
     }
 
-    /// A gateway caches the objects itself, and reads few values twice. Memtables shrink less,
-    /// because smaller ones would be flushed and compacted more often.
+    /// A gateway caches the objects itself, so only the values of keys are read twice. Memtables
+    /// shrink less, because smaller ones would be flushed and compacted more often.
     RocksSettings besideGateway() {
         return new RocksSettings(
-                Math.min(cacheBytes, 64 * MEBIBYTE),
+                Math.min(cacheBytes, 128 * MEBIBYTE),
                 Math.min(memtableBytes, 40 * MEBIBYTE),
                 backgroundJobs,
                 openFiles);
