@@ -37,7 +37,9 @@ public final class RowCache {
     private static final int ROW_LENGTH_AT = 2 * Integer.BYTES;
     private static final int HEADER_BYTES = 3 * Integer.BYTES;
 
-    private static final int CHUNK_BYTES = 1 << 20;
+    /// With the header of its array, a chunk fits into one of G1's regions, and does not take two.
+    private static final int CHUNK_BYTES = (1 << 20) - 64;
+
     private static final int BYTES_PER_SLOT = 64;
 
     private static final int SLOTS_PER_BUCKET = 8;
