@@ -349,8 +349,10 @@ final class CacheTraining implements AutoCloseable {
         for (Process process : Stream.concat(clients.stream(), servers.stream()).toList()) {
             // The id of one that has ended may belong to another process by now.
             if (process.isAlive()) {
-                process.descendants().forEach(ProcessHandle::destroyForcibly);
+                // The parent first, because a script goes on when its child ends.
+                List<ProcessHandle> descendants = process.descendants().toList();
                 process.destroyForcibly().onExit().join();
+                descendants.forEach(ProcessHandle::destroyForcibly);
             }
         }
         Checkout.delete(directory);
