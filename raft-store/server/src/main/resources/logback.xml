@@ -19,6 +19,7 @@
   <!-- What these warn of, strangers have sent: no frame, a message too long. They are answered. -->
   <logger name="io.grpc.netty.NettyServerHandler" level="ERROR"/>
   <logger name="io.grpc.netty.NettyServerStream" level="ERROR"/>
+  <logger name="com.linecorp.armeria.internal.common.AbstractHttp2ConnectionHandler" level="ERROR"/>
   <!-- Warns when a certificate takes the place of another of the same name. -->
   <logger name="io.micrometer.core.instrument.MeterRegistry" level="ERROR"/>
   <!-- Warns on a machine with nothing but loopback, where random bytes do as well for the ids of channels. -->

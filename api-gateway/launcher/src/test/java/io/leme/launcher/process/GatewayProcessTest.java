@@ -1,15 +1,19 @@
 package io.leme.launcher.process;
 
 import static io.leme.fixtures.Eventually.assertEventually;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.launcher.GatewayMain;
 import io.leme.testbed.cluster.ServerPorts;
+import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class GatewayProcessTest {
     @TempDir Path folder;
+    private final int port = ServerPorts.next();
     private final List<Process> started = new ArrayList<>();
 
     @AfterEach
@@ -41,6 +46,22 @@ class GatewayProcessTest {
         assertThat(gateway.waitFor()).isZero();
         assertThat(errors()).doesNotContain("WARN", "ERROR", "\tat ").endsWith(" - Stopped\n");
         assertThat(folder.resolve("out")).isEmptyFile();
+    }
+
+    @Test
+    void aMalformedFrameOfHttp2IsAnsweredAndNotLogged() throws Exception {
+        gateway("--store-endpoints=http://127.0.0.1:" + ServerPorts.next());
+        assertEventually(() -> assertThat(errors()).contains("The gateway listens on"));
+        SSLContext tls = SSLContext.getInstance("TLS");
+        tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+        String preface = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + "\0\0\0\4\0\0\0\0\0";
+
+        try (Socket socket = tls.getSocketFactory().createSocket("127.0.0.1", port)) {
+            socket.getOutputStream().write((preface + "not a frame").getBytes(UTF_8));
+
+            assertThat(socket.getInputStream().readAllBytes()).asString().contains("Frame length");
+        }
+        assertThat(errors()).doesNotContain("WARN", "ERROR", "\tat ");
     }
 
     @Test
@@ -73,7 +94,7 @@ class GatewayProcessTest {
                 JavaCommand.of(
                         GatewayMain.class,
                         "--data-dir=" + folder.resolve("data"),
-                        "--port=" + ServerPorts.next());
+                        "--port=" + port);
         command.addAll(List.of(arguments));
         Process process =
                 new ProcessBuilder(command)
