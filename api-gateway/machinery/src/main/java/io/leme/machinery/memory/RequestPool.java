@@ -181,6 +181,10 @@ public final class RequestPool {
         }
     }
 
+    long limitBytes() {
+        return limitBytes.getAsLong();
+    }
+
     long now() {
         return nanoTime.getAsLong();
     }

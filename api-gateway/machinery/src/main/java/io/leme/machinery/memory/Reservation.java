@@ -7,6 +7,9 @@ import java.util.function.Supplier;
 /// Threads: one at a time charges it, and one closes it after that. Any may disconnect the client
 /// or report its progress.
 public final class Reservation implements AutoCloseable {
+    /// A large body is parsed, translated and sent on, at the least.
+    private static final int FURTHER_COPIES = 3;
+
     /// Guarded by the pool.
     long bytes;
 
@@ -18,6 +21,10 @@ public final class Reservation implements AutoCloseable {
     private final long openedNanos;
     private volatile boolean open = true;
     private long workspaceBytes;
+
+    /// The part of its bytes that later charges use up first.
+    private long spareBytes;
+
     private volatile long clientSinceNanos;
 
     Reservation(RequestPool pool, Runnable disconnect) {
@@ -34,13 +41,19 @@ public final class Reservation implements AutoCloseable {
     ///
     /// @throws io.leme.machinery.meta.status.ApiException TooManyRequests or RequestEntityTooLarge
     public void charge(long more) {
-        pool.charge(this, more);
+        if (more > spareBytes) {
+            pool.charge(this, more - spareBytes);
+        }
+        spareBytes = Math.max(0, spareBytes - more);
     }
 
-    /// Like [#charge], for a request that is going to grow. It counts as large from now on, so that
-    /// many of them can't fill the pool before any has room to finish.
+    /// Like [#charge], for a request that is going to grow. It counts as large from now on and
+    /// takes the room for its copies at once, so that many can't begin before any can finish.
     public void chargeLarge(long more) {
-        charge(Math.max(more, RequestPool.SMALL_BYTES + 1));
+        long copies = Math.min(FURTHER_COPIES * more, pool.limitBytes() / 4);
+        long all = Math.max(more + copies, RequestPool.SMALL_BYTES + 1);
+        charge(all);
+        spareBytes += all - more;
     }
 
     /// Adds a few bytes if there is plenty of room. Never waits.
@@ -70,17 +83,20 @@ public final class Reservation implements AutoCloseable {
     <T> T temporarily(Supplier<T> work) {
         long held = pool.bytesOf(this);
         long workspace = workspaceBytes;
+        long spare = spareBytes;
         try {
             return work.get();
         } finally {
             pool.settle(this, held);
             workspaceBytes = workspace;
+            spareBytes = spare;
         }
     }
 
     /// Replaces all charges by what the request still holds. Never waits or fails.
     public void settle(long held) {
         workspaceBytes = 0;
+        spareBytes = 0;
         pool.settle(this, held);
     }
 

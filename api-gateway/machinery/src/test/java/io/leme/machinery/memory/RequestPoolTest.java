@@ -63,6 +63,33 @@ class RequestPoolTest {
     }
 
     @Test
+    void aLargeBodyHasTheRoomForItsCopiesFromTheStart() {
+        Reservation body = holding("a", 0);
+        body.chargeLarge(MB);
+        assertThat(pool.usedBytes()).isEqualTo(4 * MB);
+
+        body.temporarily(() -> {
+            body.charge(5 * MB);
+            return assertThat(pool.usedBytes()).isEqualTo(6 * MB);
+        });
+        body.charge(2 * MB);
+        assertThat(pool.usedBytes()).isEqualTo(4 * MB);
+        body.charge(2 * MB);
+        assertThat(pool.usedBytes()).isEqualTo(5 * MB);
+    }
+
+    @Test
+    void theRoomForCopiesIsLimitedAndEndsWithASettlement() {
+        Reservation body = holding("a", 0);
+        body.chargeLarge(6 * MB);
+        assertThat(pool.usedBytes()).isEqualTo(10 * MB);
+
+        body.settle(0);
+        body.charge(MB);
+        assertThat(pool.usedBytes()).isEqualTo(MB);
+    }
+
+    @Test
     void largeRequestsAreLimitedInNumberToo() {
         limit.set(1_000_000 * MB);
         var running =

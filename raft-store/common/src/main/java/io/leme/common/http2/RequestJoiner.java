@@ -64,7 +64,7 @@ public final class RequestJoiner {
     }
 
     /// The size of the first message with its prefix; 0 if the prefix is not complete.
-    private static long announcedBytes(ByteBuf bytes) {
+    public static long announcedBytes(ByteBuf bytes) {
         return bytes.readableBytes() < UnaryFastPath.PREFIX_BYTES
                 ? 0
                 : UnaryFastPath.PREFIX_BYTES + bytes.getUnsignedInt(bytes.readerIndex() + 1);

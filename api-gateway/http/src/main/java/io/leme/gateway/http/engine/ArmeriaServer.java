@@ -62,7 +62,8 @@ public final class ArmeriaServer implements AutoCloseable {
     private static final int MAX_HEADER = 64 * 1024;
 
     /// The bytes that a request may send before its body is read. The window of a connection has
-    /// room for all its streams, so that those that wait for memory don't block the others.
+    /// room for all its streams, so that those that wait for memory don't block the others, and as
+    /// much again, because it is renewed only when half of it has been read.
     static final int WINDOW_BYTES = 64 * 1024;
 
     /// The memory of an idle connection, with its state of TLS.
@@ -215,7 +216,7 @@ public final class ArmeriaServer implements AutoCloseable {
     }
 
     private static void configure(ServerBuilder builder, ConnectionSettings settings) {
-        long window = (long) settings.maxStreams() * WINDOW_BYTES;
+        long window = 2L * settings.maxStreams() * WINDOW_BYTES;
         builder.http2MaxStreamsPerConnection(settings.maxStreams())
                 .http2InitialConnectionWindowSize((int) Math.min(window, Integer.MAX_VALUE));
         if (settings.shareAddress()) {

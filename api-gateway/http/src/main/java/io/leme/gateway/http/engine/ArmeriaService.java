@@ -109,6 +109,8 @@ final class ArmeriaService implements HttpService {
         boolean grpc = isGrpc(request.headers());
         if (grpc) {
             call.body().readAhead();
+            // Go's client counts a refused stream as closed, and would open one too many.
+            context.setRequestAutoAbortDelayMillis(0);
             if (GrpcProtocol.isStreaming(context.path())) {
                 // The limit holds for each message, not for all that a stream sends in its life.
                 context.setMaxRequestLength(0);
@@ -137,7 +139,7 @@ final class ArmeriaService implements HttpService {
         return served;
     }
 
-    private static boolean isGrpc(RequestHeaders headers) {
+    static boolean isGrpc(RequestHeaders headers) {
         return GrpcProtocol.isContentType(headers.get(HttpHeaderNames.CONTENT_TYPE, ""));
     }
 

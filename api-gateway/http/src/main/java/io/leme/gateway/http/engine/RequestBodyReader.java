@@ -5,10 +5,12 @@ import com.linecorp.armeria.common.ContentTooLargeException;
 import com.linecorp.armeria.common.HttpData;
 import com.linecorp.armeria.common.HttpObject;
 import com.linecorp.armeria.common.HttpRequest;
+import io.leme.common.http2.RequestJoiner;
 import io.leme.gateway.http.BodyStream;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
+import io.netty.buffer.Unpooled;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -130,6 +132,9 @@ final class RequestBodyReader implements BodyStream {
         int size = 0;
         memory.awaitClient();
         for (byte[] part = source.next(); part != null; part = source.next()) {
+            if (size == 0 && announced < 0 && ArmeriaService.isGrpc(request.headers())) {
+                announced = RequestJoiner.announcedBytes(Unpooled.wrappedBuffer(part));
+            }
             int end = size + part.length;
             if (Math.max(end, announced) <= maxBytes) {
                 if (end > bytes.length) {

@@ -11,7 +11,19 @@ import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.config.TlsPolicy;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Reply;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.io.DataInputStream;
+import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
@@ -84,6 +96,62 @@ class ConnectionEndTest {
                 CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS).execute(body::close);
 
                 assertThat(response.get().body()).isEqualTo("refused");
+            }
+        }
+    }
+
+    /// Go's client sends nothing more of a call that has been answered, not even a reset.
+    @Test
+    void aGrpcCallThatIsAnsweredBeforeItsEndFreesItsStream() throws Exception {
+        var one = new ConnectionSettings(TlsPolicy.STANDARD, List.of(), 1, 0, false, false);
+        Http2Headers call =
+                new DefaultHttp2Headers()
+                        .method("POST")
+                        .scheme("https")
+                        .authority("leme")
+                        .path("/etcdserverpb.KV/Put")
+                        .add("content-type", "application/grpc");
+        try (TestPort port =
+                        TestPort.open(
+                                TestPort.tls(folder, Map.of()),
+                                one,
+                                ShutdownSettings.AT_ONCE,
+                                _ -> Reply.text(200, "refused"));
+                var socket =
+                        TestPort.context()
+                                .getSocketFactory()
+                                .createSocket("127.0.0.1", port.server().address().getPort());
+                var encoder = new DefaultHttp2HeadersEncoder()) {
+            OutputStream out = socket.getOutputStream();
+            var in = new DataInputStream(socket.getInputStream());
+            out.write(ByteBufUtil.getBytes(Http2CodecUtil.connectionPrefaceBuf()));
+            out.write(frame(Http2FrameTypes.SETTINGS, 0, 0, Unpooled.EMPTY_BUFFER));
+            for (int stream = 1; stream < 6; stream += 2) {
+                ByteBuf headers = Unpooled.buffer();
+                encoder.encodeHeaders(stream, call, headers);
+                out.write(frame(Http2FrameTypes.HEADERS, Http2Flags.END_HEADERS, stream, headers));
+
+                assertThat(typeOfLastFrame(in, stream)).isEqualTo(Http2FrameTypes.DATA);
+            }
+        }
+    }
+
+    private static byte[] frame(byte type, int flags, int stream, ByteBuf payload) {
+        ByteBuf frame = Unpooled.buffer();
+        Http2CodecUtil.writeFrameHeader(
+                frame, payload.readableBytes(), type, new Http2Flags((short) flags), stream);
+        return ByteBufUtil.getBytes(frame.writeBytes(payload));
+    }
+
+    private static byte typeOfLastFrame(DataInputStream in, int stream) throws IOException {
+        while (true) {
+            int lengthAndType = in.readInt();
+            byte type = (byte) lengthAndType;
+            boolean ends = new Http2Flags(in.readByte()).endOfStream();
+            int id = in.readInt();
+            in.skipNBytes(lengthAndType >>> Byte.SIZE);
+            if (id == stream && (ends || type == Http2FrameTypes.RST_STREAM)) {
+                return type;
             }
         }
     }

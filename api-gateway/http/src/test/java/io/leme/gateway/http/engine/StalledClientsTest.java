@@ -25,18 +25,23 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -55,6 +60,7 @@ class StalledClientsTest {
     private final MemoryBudget budget = new MemoryBudget(16 * MB, () -> 0);
 
     private final BlockingQueue<Reservation> started = new LinkedBlockingQueue<>();
+    private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
     private SSLContext tls;
     private ArmeriaServer server;
 
@@ -74,6 +80,11 @@ class StalledClientsTest {
                         KeyServing.NONE);
         tls = SSLContext.getInstance("TLS");
         tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+    }
+
+    @BeforeEach
+    void forgetRequests() {
+        started.clear();
     }
 
     @AfterAll
@@ -133,7 +144,50 @@ class StalledClientsTest {
             assertThat(answers).extracting(each -> each.join().body()).containsOnly("" + MB);
         }
         awaitReleased();
-        started.clear();
+    }
+
+    /// Such a body has no length but that in its prefix, and is copied three times.
+    @Test
+    void aBurstOfLargeGrpcMessagesWaitsForMemory() throws Exception {
+        byte[] message = ByteBuffer.allocate(MB).putInt(1, MB - 5).array();
+        var call =
+                to("/copied")
+                        .header("content-type", "application/grpc")
+                        .POST(BodyPublishers.fromPublisher(BodyPublishers.ofByteArray(message)))
+                        .build();
+        var text = HttpResponse.BodyHandlers.ofString();
+        try (var client = HttpClient.newBuilder().sslContext(tls).build()) {
+            assertThat(client.send(call, text).headers().firstValue("charged"))
+                    .as("with the prefix, before the copies")
+                    .contains("" + (MB + budget.totalBytes() / 2 / 4));
+            var answers = Stream.generate(() -> client.sendAsync(call, text)).limit(12).toList();
+
+            assertThat(answers).extracting(each -> each.join().body()).containsOnly("" + MB);
+        }
+        awaitReleased();
+    }
+
+    @Test
+    void unreadBodiesOfMostStreamsLeaveTheirConnectionAWindow() throws Exception {
+        var body = BodyPublishers.ofByteArray(new byte[MB]);
+        var text = HttpResponse.BodyHandlers.ofString();
+        var client = HttpClient.newBuilder().sslContext(tls).build();
+        try {
+            client.send(to("/").build(), text);
+            for (int i = 0; i < 240; i++) {
+                var _ = client.sendAsync(to("/unread").POST(body).build(), text);
+            }
+            eventually(() -> started.size() == 241);
+
+            var post = to("/").POST(body).timeout(Duration.ofMinutes(1)).build();
+            for (int i = 0; i < 4; i++) {
+                assertThat(client.send(post, text).body()).isEqualTo("" + MB);
+            }
+        } finally {
+            client.shutdownNow();
+            mayEnd.complete(true);
+        }
+        awaitReleased();
     }
 
     private Reply answer(Exchange exchange) {
@@ -144,6 +198,13 @@ class StalledClientsTest {
                 case "/chunked" -> {
                     RequestMemory.charge(MB);
                     yield new Reply.Chunked(200, List.of(), new LargeSource());
+                }
+                case "/unread" -> Reply.text(200, "" + mayEnd.join());
+                case "/copied" -> {
+                    int bytes = exchange.request().body().get().length;
+                    long charged = budget.requests().usedBytes();
+                    RequestMemory.charge(3L * bytes);
+                    yield Reply.text(200, "" + bytes).with("charged", "" + charged);
                 }
                 default -> Reply.text(200, "" + exchange.request().body().get().length);
             };
