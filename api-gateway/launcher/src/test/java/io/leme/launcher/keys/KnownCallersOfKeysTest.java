@@ -330,6 +330,27 @@ class KnownCallersOfKeysTest {
         }
     }
 
+    @Test
+    void aWriteWaitsWhileTheMembersQueueIsFullButNotForEver() throws Exception {
+        try (var proxy = new RefusingProxy(cluster.endpoint(), "nothing");
+                var behind = cluster.gatewayOn("http://127.0.0.1:" + proxy.port())) {
+            var root =
+                    new KnownCaller(
+                            cluster.channel(
+                                    behind, "token", "root-token", "leme-namespace", namespace));
+            root.introduced();
+
+            proxy.beBusyFor(2);
+            root.kv().put(put("a", "1").build());
+            proxy.beBusyFor(Integer.MAX_VALUE);
+            assertThatThrownBy(() -> root.kv().put(put("a", "2").build()))
+                    .hasMessageEndingWith("too many requests");
+
+            proxy.beBusyFor(0);
+            assertThat(root.kv().range(get("a")).getKvs(0).getVersion()).isOne();
+        }
+    }
+
     private KnownCaller alice(String role) throws Exception {
         cluster.bind("alice", namespace, role, "get");
         KnownCaller alice = caller("alice-token", namespace);

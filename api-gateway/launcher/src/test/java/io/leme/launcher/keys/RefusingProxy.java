@@ -6,15 +6,19 @@ import io.grpc.CallOptions;
 import io.grpc.ClientInterceptors;
 import io.grpc.HandlerRegistry;
 import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Server;
+import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import io.grpc.stub.ServerCalls;
+import io.leme.client.error.ErrorReason;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -23,6 +27,7 @@ import java.net.URI;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// Passes the calls of a gateway on to its store, except those of one method.
@@ -32,6 +37,7 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
             ProtoUtils.marshaller(Empty.getDefaultInstance());
 
     private final Queue<Map.Entry<String, ByteString>> requests = new ConcurrentLinkedQueue<>();
+    private final AtomicInteger busyCalls = new AtomicInteger();
     private final String refused;
     private final ManagedChannel store;
     private final Server server;
@@ -55,6 +61,11 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
         return requests;
     }
 
+    /// Refuses the next transactions of key spaces, as a member does whose queue is full.
+    void beBusyFor(int calls) {
+        busyCalls.set(calls);
+    }
+
     int port() {
         return server.getPort();
     }
@@ -73,6 +84,13 @@ final class RefusingProxy extends HandlerRegistry implements AutoCloseable {
         return ServerMethodDefinition.create(
                 method,
                 (call, headers) -> {
+                    if (name.endsWith("/Txn")
+                            && headers.keys().contains("leme-space-bin")
+                            && busyCalls.getAndDecrement() > 0) {
+                        String text = ErrorReason.TOO_MANY_REQUESTS.text();
+                        call.close(Status.RESOURCE_EXHAUSTED.withDescription(text), new Metadata());
+                        return new ServerCall.Listener<>() {};
+                    }
                     var channel =
                             ClientInterceptors.intercept(
                                     store, MetadataUtils.newAttachHeadersInterceptor(headers));

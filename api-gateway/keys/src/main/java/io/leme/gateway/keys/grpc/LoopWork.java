@@ -129,7 +129,8 @@ final class LoopWork implements LoopCalls.Work {
         switch (failure) {
             case StoreException store
                     when store.family() == ErrorFamily.NOT_NOW
-                            && store.code() == ErrorCode.UNAVAILABLE ->
+                            && (store.code() == ErrorCode.UNAVAILABLE
+                                    || store.is(ErrorReason.TOO_MANY_REQUESTS)) ->
                     call.passOn();
             case StoreException store -> fail(store, call);
             case ApiException _, CancellationException _ -> call.passOn();

@@ -8,6 +8,7 @@ import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
 import io.leme.gateway.storage.etcd.WireCalls;
+import io.leme.machinery.clock.WaitLimit;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
@@ -25,10 +26,12 @@ import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.space.Amounts;
 import io.leme.wire.space.Space;
 import io.leme.wire.space.SpacesGrpc;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -48,6 +51,8 @@ public final class KeyCalls {
     /// A key with the largest value that a request can have.
     private static final int KEY_VALUE_BYTES = 3 << 20;
 
+    private static final Duration LONGEST_WAIT_FOR_QUEUE = Duration.ofSeconds(5);
+    private static final Duration QUEUE_PAUSE = Duration.ofMillis(100);
     private static final String NO_ROOM = "not enough memory for the response";
 
     private final LemeClient client;
@@ -203,13 +208,24 @@ public final class KeyCalls {
                 calls.get().read(WireCalls.limited(method, maxBytes, _ -> false), request, true));
     }
 
+    /// Waits for room in the member's queue, which takes fewer large writes than the gateway does,
+    /// because etcd's clients repeat no refused write.
     public <Q, R> R write(MethodDescriptor<Q, R> method, Q request, Author author) {
         requireWritable();
-        if (Thread.currentThread().isInterrupted()) {
-            // The client has left, and may be about to write something newer.
-            throw KeyErrors.cancelled();
+        var limit = new WaitLimit(LONGEST_WAIT_FOR_QUEUE);
+        while (!Thread.currentThread().isInterrupted()) {
+            try {
+                return gate.write(
+                        () -> Await.answer(calls.get().write(method, request, author, true)));
+            } catch (StoreException failure) {
+                if (!failure.is(ErrorReason.TOO_MANY_REQUESTS) || limit.isOver()) {
+                    throw failure;
+                }
+                LockSupport.parkNanos(QUEUE_PAUSE.toNanos());
+            }
         }
-        return gate.write(() -> Await.answer(calls.get().write(method, request, author, true)));
+        // The client has left, and may be about to write something newer.
+        throw KeyErrors.cancelled();
     }
 
     /// For a request that has this thread.
