@@ -58,7 +58,7 @@ abstract class KeySpaceContract {
     @BeforeAll
     void startTwoGateways(@TempDir Path folder) throws Exception {
         cluster = start(folder);
-        second = cluster.gateway();
+        second = cluster.gatewayInProcess();
     }
 
     @AfterAll

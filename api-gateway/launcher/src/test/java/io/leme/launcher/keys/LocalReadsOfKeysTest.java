@@ -3,10 +3,15 @@ package io.leme.launcher.keys;
 import static io.leme.client.kv.ByteSequence.utf8;
 import static io.leme.launcher.keys.TestCallers.caller;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.leme.client.LemeClient;
+import io.leme.common.direct.DirectCalls;
 import io.leme.common.recipe.Recipes;
 import io.leme.gateway.keys.space.CallerKeys;
 import io.leme.gateway.keys.space.KeyLimits;
@@ -29,16 +34,20 @@ import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.space.Space;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// What key spaces take from a cache, or from one member, instead of asking the quorum.
 @Tag("server")
@@ -177,6 +186,36 @@ class LocalReadsOfKeysTest {
         assertThat(store.client().leases().timeToLive(earlier, false).grantedSeconds())
                 .isEqualTo(3000);
         store.client().leases().revoke(earlier);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"no leader, 1", "request timed out, 0"})
+    void aDirectWriteIsSentAgainOnlyIfItHasNotRun(String refusal, int written) {
+        String endpoint = store.inProcessEndpoint();
+        DirectCalls.SERVERS.put(
+                URI.create(endpoint).getSchemeSpecificPart(),
+                new DirectCalls() {
+                    @Override
+                    public <Q, R> CompletableFuture<R> call(
+                            MethodDescriptor<Q, R> method, Q request, Metadata headers) {
+                        return CompletableFuture.failedFuture(
+                                Status.UNAVAILABLE
+                                        .withDescription("etcdserver: " + refusal)
+                                        .asException());
+                    }
+                });
+        try (var client = LemeClient.builder().endpoints(endpoint).build();
+                KeySpaces own = spacesOn(client)) {
+            Throwable failure =
+                    catchThrowable(() ->
+                            own.with(
+                                    "team",
+                                    keys -> keys.run(Operations.put(KEY, KEY, 0), caller())));
+
+            assertThat(failure == null).isEqualTo(written > 0);
+            assertThat(run(Operations.get(KEY)).response().getResponseRange().getCount())
+                    .isEqualTo(written);
+        }
     }
 
     private KeySpaces spacesOn(LemeClient client) {

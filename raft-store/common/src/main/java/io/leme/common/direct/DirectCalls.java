@@ -7,7 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 /// The unary methods of an in-process server, without gRPC's client, transport and server, which
-/// cost more than a put. Its interceptors and services see no difference.
+/// cost more than a put. Its interceptors and services see no difference. A stream that answers one
+/// request with one response, as that of renewals does, can be called too.
 ///
 /// Threads: any.
 public interface DirectCalls {

@@ -65,6 +65,11 @@ public final class WireCalls {
         return copy;
     }
 
+    /// Whether a call that does not wait skips gRPC's transport, its timer and its retries.
+    public boolean isDirect() {
+        return local != null;
+    }
+
     /// @param waits false if the call fails at once while there is no connection or no leader
     public <Q, R> CompletableFuture<R> read(
             MethodDescriptor<Q, R> method, Q request, boolean waits) {

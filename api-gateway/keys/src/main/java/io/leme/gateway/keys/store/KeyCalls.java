@@ -4,6 +4,7 @@ import io.grpc.MethodDescriptor;
 import io.leme.client.LemeClient;
 import io.leme.client.error.Await;
 import io.leme.client.error.ErrorCode;
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -192,8 +194,8 @@ public final class KeyCalls {
         int limit = SMALL_BYTES;
         while (true) {
             try {
-                return Await.answer(
-                        calls.get().read(WireCalls.limited(method, limit, admits), request, true));
+                var limited = WireCalls.limited(method, limit, admits);
+                return await(waits -> calls.get().read(limited, request, waits));
             } catch (StoreException failure) {
                 long bytes = WireCalls.exceededBy(failure, limit).orElseThrow(() -> failure);
                 limit = Math.clamp(bytes + bytes / 8, 0, Integer.MAX_VALUE);
@@ -216,7 +218,7 @@ public final class KeyCalls {
         while (!Thread.currentThread().isInterrupted()) {
             try {
                 return gate.write(
-                        () -> Await.answer(calls.get().write(method, request, author, true)));
+                        () -> await(waits -> calls.get().write(method, request, author, waits)));
             } catch (StoreException failure) {
                 if (!failure.is(ErrorReason.TOO_MANY_REQUESTS) || limit.isOver()) {
                     throw failure;
@@ -226,6 +228,22 @@ public final class KeyCalls {
         }
         // The client has left, and may be about to write something newer.
         throw KeyErrors.cancelled();
+    }
+
+    /// Calls a member in this process directly, and through the client only if that has to wait.
+    private <R> R await(Function<Boolean, CompletableFuture<R>> call) {
+        try {
+            if (calls.get().isDirect()) {
+                return Await.answer(call.apply(false));
+            }
+        } catch (StoreException failure) {
+            if (failure.family() != ErrorFamily.NOT_NOW
+                    || failure.code() != ErrorCode.UNAVAILABLE
+                    || Thread.currentThread().isInterrupted()) {
+                throw failure;
+            }
+        }
+        return Await.answer(call.apply(true));
     }
 
     /// For a request that has this thread.
