@@ -91,6 +91,7 @@ class StatusCommandTest {
                 "status",
                 1,
                 "NOSPACE of test",
+                "--quota-backend-bytes",
                 "pki/operator.crt",
                 "gateway has not started",
                 "Backup: +unknown");

@@ -33,6 +33,10 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
+    /// From this part on, it loses all that it may. A deletion frees space only when the history
+    /// begins after it, which halving would take many rounds to reach.
+    private static final double FULL = 0.875;
+
     /// The retention is searched for pauses in so many steps at most.
     private static final int STEPS = 64;
 
@@ -167,6 +171,9 @@ final class RetainedHistory {
     private static long roomIn(MemberStatus.Size member, long held) {
         if (member.quotaBytes() <= 0) {
             return Long.MAX_VALUE;
+        }
+        if (member.usedBytes() > member.quotaBytes() * FULL) {
+            return 0;
         }
         long share = member.quotaBytes() / QUOTA_SHARE;
         return member.usedBytes() > member.quotaBytes() * NEARLY_FULL

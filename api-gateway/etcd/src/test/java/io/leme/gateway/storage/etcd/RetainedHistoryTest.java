@@ -90,9 +90,17 @@ class RetainedHistoryTest {
     @Test
     void aNearlyFullStoreLosesHalfOfItsHistory() {
         oldest = 800;
-        members.add(new MemberStatus.Size(0, 90_000_000, 100_000_000));
+        members.add(new MemberStatus.Size(0, 80_000_000, 100_000_000));
 
         assertThat(history(5000, 0).compactionUpTo(WINDOW)).hasValue(900);
+    }
+
+    @Test
+    void aFullStoreKeepsOnlyTheWindow() {
+        oldest = 800;
+        members.add(new MemberStatus.Size(0, 90_000_000, 100_000_000));
+
+        assertThat(history(5000, 0).compactionUpTo(WINDOW)).hasValue(WINDOW);
     }
 
     @Test

@@ -67,10 +67,7 @@ record Remedies(ClusterSetup setup, String directory) {
     }
 
     String makeRoom(boolean disarm) {
-        return (setup == ClusterSetup.SEPARATE
-                        ? "Enlarge the disk or --quota-backend-bytes"
-                        : "Make room on the disk")
-                + ", and run 'etcdctl defrag --cluster'"
+        return "Enlarge the disk or --quota-backend-bytes, and run 'etcdctl defrag --cluster'"
                 + (disarm ? " and 'etcdctl alarm disarm'." : ".")
                 + credentials();
     }
