@@ -40,8 +40,9 @@ abstract class LaggingKeySpaces {
     volatile boolean unreachable;
     volatile LemeClient objects = store.client();
     final MemoryBudget memory = new MemoryBudget(32 << 20, System::nanoTime);
+    final StoredUids namespaces = stored("namespaces");
     private final ResourceCatalog catalog =
-            new ResourceCatalog(List.of(stored("namespaces"), stored("resourcequotas")));
+            new ResourceCatalog(List.of(namespaces, stored("resourcequotas")));
 
     @AutoClose final KeySpaces spaces = spacesOn(store.client());
 
@@ -84,7 +85,7 @@ abstract class LaggingKeySpaces {
                         new KeyLimits(),
                         oldest::get,
                         System::nanoTime,
-                        new Random(1)),
+                        new Random()),
                 _ -> {});
     }
 

@@ -14,65 +14,27 @@ import io.leme.client.LemeClient;
 import io.leme.common.direct.DirectCalls;
 import io.leme.common.recipe.Recipes;
 import io.leme.gateway.keys.space.CallerKeys;
-import io.leme.gateway.keys.space.KeyLimits;
 import io.leme.gateway.keys.space.KeySpaces;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.NamespaceLeases;
-import io.leme.gateway.keys.space.SpaceContext;
-import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.Operations;
-import io.leme.gateway.registry.ResourceCatalog;
-import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
-import io.leme.launcher.cli.TestStore;
-import io.leme.machinery.memory.MemoryBudget;
-import io.leme.machinery.workqueue.WorkGate;
 import io.leme.wire.lock.LockRequest;
 import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseTimeToLiveRequest;
 import io.leme.wire.rpc.RangeRequest;
-import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.space.Space;
 import java.net.URI;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.Random;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What key spaces take from a cache, or from one member, instead of asking the quorum.
 @Tag("server")
-class LocalReadsOfKeysTest {
-    private static final ByteString KEY = ByteString.copyFromUtf8("a");
-
-    @TempDir static Path folder;
-    @AutoClose private static TestStore store;
-
-    private final String prefix = "/" + UUID.randomUUID();
-    private volatile boolean unreachable;
-    private final StoredUids namespaces =
-            new StoredUids("namespaces", store::client, prefix, () -> unreachable);
-    @AutoClose private final KeySpaces spaces = spacesOn(store.client());
-
-    @BeforeAll
-    static void start() throws Exception {
-        store = new TestStore(folder);
-    }
-
-    @BeforeEach
-    void createNamespace() {
-        createNamespace("first-uid");
-    }
-
+class LocalReadsOfKeysTest extends LaggingKeySpaces {
     @Test
     void theFirstUseOfANamespaceTakesItFromTheCache() {
         namespaces.freezeCache("team");
@@ -216,28 +178,5 @@ class LocalReadsOfKeysTest {
             assertThat(run(Operations.get(KEY)).response().getResponseRange().getCount())
                     .isEqualTo(written);
         }
-    }
-
-    private KeySpaces spacesOn(LemeClient client) {
-        var memory = new MemoryBudget(32 << 20, System::nanoTime);
-        return new KeySpaces(
-                new SpaceContext(
-                        new KeyCalls(client, true, WorkGate.NONE, memory),
-                        new GrpcSpaceWatches(client),
-                        prefix,
-                        () -> new ResourceCatalog(List.of(namespaces)),
-                        new KeyLimits(),
-                        () -> 0,
-                        System::nanoTime,
-                        new Random()),
-                _ -> {});
-    }
-
-    private void createNamespace(String uid) {
-        store.client().kv().put(utf8(prefix + "/namespaces/team"), utf8(uid));
-    }
-
-    private NamespaceKeys.Result run(RequestOp operation) {
-        return spaces.with("team", keys -> keys.run(operation, caller()));
     }
 }
