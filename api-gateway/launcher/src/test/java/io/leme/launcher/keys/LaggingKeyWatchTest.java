@@ -81,11 +81,11 @@ class LaggingKeyWatchTest extends LaggingKeySpaces {
     }
 
     @Test
-    void theStoreSearchesAtMostAMillionRevisionsBeforeTheWindow() throws Exception {
+    void aWatcherResumesHoweverLongItsKeyWasQuiet() throws Exception {
         long start = run(Operations.put(KEY, KEY, 0)).revision() + 1;
         run(Operations.put(KEY.concat(KEY), KEY, 0));
 
-        for (long hidden : List.of(1_000_000L, 1_000_001L)) {
+        for (long hidden : List.of(1L, 1_000_000_000L)) {
             oldest.set(start + hidden);
             try (OpenCall call = spaces.with("team", keys -> keys.open(caller()))) {
                 var stream =
@@ -99,8 +99,7 @@ class LaggingKeyWatchTest extends LaggingKeySpaces {
                     stream.send(PROGRESS);
                     responses = stream.await(Duration.ofMillis(20));
                 }
-                assertThat(responses.getFirst().getCompactRevision())
-                        .isEqualTo(hidden > 1_000_000 ? oldest.get() : 0);
+                assertThat(responses.getFirst().getCompactRevision()).isZero();
             }
         }
     }

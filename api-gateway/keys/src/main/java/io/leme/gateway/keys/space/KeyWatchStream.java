@@ -39,10 +39,6 @@ public final class KeyWatchStream implements AutoCloseable {
     /// The objects around a response.
     private static final int RESPONSE_BYTES = 64;
 
-    /// How far a watcher may start before the history that its caller can read. The store has to
-    /// search these revisions, to prove that the watcher has missed nothing there.
-    private static final long MAX_HIDDEN_REVISIONS = 1_000_000;
-
     private final OpenCall call;
     private final Reservation memory;
     private final SpaceWatches.Call store;
@@ -146,9 +142,7 @@ public final class KeyWatchStream implements AutoCloseable {
                         ? 0
                         : keys.context().oldestRevision().getAsLong();
         var bounds = SpaceWatcher.newBuilder().setFirstShownRevision(shown);
-        if (shown > 0 && shown - start > MAX_HIDDEN_REVISIONS) {
-            bounds.setFirstRevision(shown);
-        } else if (start > 1) {
+        if (start > 1) {
             bounds.setFirstRevision(keys.guard().firstWatchable(start));
         }
         return bounds.build();
