@@ -85,6 +85,9 @@ use_prepared_files() {
     elif [[ $1 == api-gateway && ${variant:-} != -terminal && ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
       options+=("@$parts/"{member,trained,gateway-trained}.options)
       find_memory ''
+      # The methods of a request are due at once. One optimizing thread would get a small share beside the
+      # threads that interpret them meanwhile. Idle compiler threads end, but each busy one takes memory.
+      ((memory < 1024)) || options+=(-XX:CICompilerCount=9)
       ((memory < 2048)) || options+=(-Dleme.gateway.warmUp=true)
     fi
   fi

@@ -82,6 +82,7 @@ class LauncherMemoryTest {
         String options = bash(script);
 
         assertThat(options).contains("/trained.options");
+        assertThat(options.contains("CICompilerCount")).isEqualTo(module.equals("api-gateway"));
         assertThat(options.contains("warmUp=true")).isEqualTo(warmsUp);
     }
 
