@@ -43,6 +43,7 @@ import io.leme.wire.space.Space;
 import io.leme.wire.space.SpaceUsage;
 import io.leme.wire.space.SpacesGrpc;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -101,6 +102,37 @@ class SpacesPortTest {
                                 .build());
         assertThat(store.get("/metrics"))
                 .contains("leme_store_storage_format " + (format == 8 ? 8 : 3));
+    }
+
+    @Test
+    void aWriteOfASpaceComparesOnlySoMuch() throws Exception {
+        start();
+        for (int i = 0; i < 4; i++) {
+            put(plain, "a/k/" + i, "x".repeat(1 << 20));
+        }
+        var all =
+                Compare.newBuilder()
+                        .setKey(text("a/k/"))
+                        .setRangeEnd(text("a/k0"))
+                        .setVersion(1)
+                        .build();
+        var delete =
+                RequestOp.newBuilder()
+                        .setRequestDeleteRange(
+                                DeleteRangeRequest.newBuilder().setKey(text("a/k/none")));
+        var few = TxnRequest.newBuilder().addCompare(all).addSuccess(delete).build();
+        var many = few.toBuilder().addAllCompare(Collections.nCopies(100, all)).build();
+        var nested =
+                TxnRequest.newBuilder()
+                        .addSuccess(RequestOp.newBuilder().setRequestTxn(many))
+                        .build();
+        var space = KVGrpc.newBlockingStub(inSpace(plain, "a/", 10, 0));
+
+        assertThat(space.txn(few).getSucceeded()).isTrue();
+        for (TxnRequest each : List.of(many, nested)) {
+            assertThatThrownBy(() -> space.txn(each)).hasMessageContaining("do it in parts");
+        }
+        assertThat(KVGrpc.newBlockingStub(plain).txn(many).getSucceeded()).isTrue();
     }
 
     @Test

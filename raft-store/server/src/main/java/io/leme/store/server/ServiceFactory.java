@@ -28,6 +28,7 @@ import io.leme.store.rpc.top.CallOrigin;
 import io.leme.store.rpc.watch.LineageInterceptor;
 import io.leme.store.service.BoundedExecutor;
 import io.leme.store.service.CallerAuthenticator;
+import io.leme.store.service.ComparisonLimit;
 import io.leme.store.service.KeyValueOperations;
 import io.leme.store.service.LargeDeletionProposer;
 import io.leme.store.service.LeaseOperations;
@@ -163,7 +164,7 @@ public final class ServiceFactory {
         return upgrade.thenCompose(it -> it.raiseTo(format));
     }
 
-    private SpaceProposer inSpaces(AuthoredProposer next, PeriodicTasks tasks) {
+    private AuthoredProposer inSpaces(AuthoredProposer next, PeriodicTasks tasks) {
         var rewrites =
                 new RewriteLimit(
                         settings.member().maintenance().quotaBytes(),
@@ -178,7 +179,8 @@ public final class ServiceFactory {
                         () -> raiseTo(StateFormat.SPACES));
         tasks.schedule(SIZE_CHECK, rewrites::measure);
         tasks.schedule(Duration.ofSeconds(1), spaces::tick);
-        return spaces;
+        return new ComparisonLimit(
+                spaces, state, requester -> threads.reader(ReadLane.TRANSACTIONS, requester));
     }
 
     private KeyValueOperations keyValues(Proposer asCaller, ReadIndex readIndex) {
