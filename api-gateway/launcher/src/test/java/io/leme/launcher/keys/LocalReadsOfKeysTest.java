@@ -55,7 +55,7 @@ class LocalReadsOfKeysTest extends LaggingKeySpaces {
     }
 
     @Test
-    void leasesAndLocksNeedAsManyRoundsOfTheQuorumAsInEtcd() throws Exception {
+    void eachCallForALeaseOrALockAsksTheQuorumOnce() throws Exception {
         long _ = spaces.with("team", keys -> keys.leases().grantImplicit(60, caller()).getID());
         try (var proxy = new RefusingProxy(store.endpoint(), "nothing");
                 var client = LemeClient.builder().endpoints("127.0.0.1:" + proxy.port()).build();
