@@ -139,7 +139,8 @@ public final class KeyErrors {
     public static ApiException status(StoreException original) {
         StoreException failure = shown(original);
         String text = failure.text().replaceFirst("^etcdserver: (mvcc: )?", "");
-        return switch (failure.family()) {
+        // The client allows for etcd, which may apply a write that it refuses for lack of space.
+        return switch (failure.is(ErrorReason.NO_SPACE) ? ErrorFamily.NOT_NOW : failure.family()) {
             case REJECTED -> ApiErrors.of(reason(failure), text);
             case NOT_NOW -> {
                 String why = failure == original ? text : "the store is not available";

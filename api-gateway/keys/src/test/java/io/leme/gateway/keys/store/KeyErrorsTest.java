@@ -23,6 +23,18 @@ class KeyErrorsTest {
                 .hasMessage("no leader");
     }
 
+    @Test
+    void aFullStoreHasWrittenNothing() {
+        var full =
+                new StoreException(
+                        ErrorFamily.UNKNOWN_OUTCOME,
+                        ErrorCode.RESOURCE_EXHAUSTED,
+                        ErrorReason.NO_SPACE.text());
+
+        assertThat(KeyErrors.status(full).status().code()).isEqualTo(429);
+        assertThat(KeyErrors.status(full)).hasMessage("database space exceeded");
+    }
+
     private static StoreException unavailable(String text) {
         return new StoreException(ErrorFamily.NOT_NOW, ErrorCode.UNAVAILABLE, text);
     }
