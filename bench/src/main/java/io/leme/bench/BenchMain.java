@@ -18,6 +18,7 @@ import io.leme.common.lifecycle.Waiting;
 import io.leme.testbed.cluster.LocalCluster;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -39,7 +40,10 @@ public final class BenchMain {
         } catch (InterruptedException _) {
             System.err.println("leme bench: stopped");
         } catch (Exception failure) {
-            System.err.println(Printable.message("leme bench: " + failure.getMessage()));
+            System.err.println(
+                    Printable.message(
+                            "leme bench: "
+                                    + Objects.requireNonNullElse(failure.getMessage(), failure)));
         } finally {
             ended.countDown();
         }

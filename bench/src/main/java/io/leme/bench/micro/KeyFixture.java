@@ -57,6 +57,8 @@ final class KeyFixture {
     final File authority;
 
     KeyFixture(Closer closer) throws IOException, InterruptedException {
+        // Armeria would mistake the relocated Netty of Ratis for a second one.
+        System.setProperty("com.linecorp.armeria.warnNettyVersions", "false");
         var parts = new GatewayParts(Set.of("Namespace"), closer);
         var store = EchoStore.start(closer);
         var context =
