@@ -8,12 +8,15 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
 /// TCP proxy between two loopback ports that sends the bytes of each direction over a [Link]. As in
@@ -29,6 +32,7 @@ public final class LinkProxy implements AutoCloseable {
 
     private final ServerSocket listener;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<Consumer<Socket>> connector = new AtomicReference<>();
 
     /// The links of the two directions of a connection.
     ///
@@ -57,14 +61,18 @@ public final class LinkProxy implements AutoCloseable {
         forwardTo(targetPort, _ -> Optional.of(new Route(link, link)));
     }
 
-    /// Starts to accept connections.
+    /// Starts to accept connections. A further call applies to the connections that follow it.
     ///
     /// @param routes by the port of the client; a connection without a route is closed
     public void forwardTo(int targetPort, IntFunction<Optional<Route>> routes) {
+        if (connector.getAndSet(client -> connect(client, targetPort, routes)) != null) {
+            return;
+        }
         startThread(() -> {
             try {
                 while (true) {
-                    connect(listener.accept(), targetPort, routes);
+                    Socket client = listener.accept();
+                    Objects.requireNonNull(connector.get()).accept(client);
                 }
             } catch (IOException closed) {
                 close();
