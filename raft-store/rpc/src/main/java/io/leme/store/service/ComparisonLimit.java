@@ -31,10 +31,10 @@ import java.util.function.Function;
 public record ComparisonLimit(
         AuthoredProposer next, Applier state, Function<Requester, Executor> readers)
         implements AuthoredProposer {
-    /// So many keys take apply a few tenths of a second.
+    /// Apply compares this many keys in a few tenths of a second.
     private static final long MAX_KEYS = 100_000;
 
-    /// So much of a value takes as long as a further key.
+    /// A value counts as one more key for each so many bytes, because apply may have to read it.
     private static final int BYTES_PER_KEY = 4096;
 
     @Override

@@ -44,7 +44,7 @@ class WatchHubTest {
         }
     }
 
-    /// On a member that lags, hidden revisions are yet to come.
+    /// A lagging member may apply a hidden revision after the watcher has started.
     @Test
     void aWatcherEndsAtAHiddenEventAlsoIfThatIsNew() {
         try (HubUnderTest under = new HubUnderTest()) {

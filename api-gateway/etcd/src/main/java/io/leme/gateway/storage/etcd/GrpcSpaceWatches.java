@@ -45,7 +45,7 @@ public final class GrpcSpaceWatches implements SpaceWatches {
 
     private final EndpointPool members;
 
-    /// Of all streams together. Its monitor guards `rewinds` too.
+    /// The history that all streams have seen. Its monitor also guards `rewinds`.
     private final SeenHistory seen = new SeenHistory();
 
     private int rewinds;
@@ -198,7 +198,8 @@ public final class GrpcSpaceWatches implements SpaceWatches {
         }
     }
 
-    /// The header of a response with the store's own term, as `lemepb.SpaceStream` describes it.
+    /// Parses the header of a response. It has two terms, and this takes the first, which is the
+    /// store's. A parser would take the second, which is for clients; see `lemepb.SpaceStream`.
     private static ResponseHeader headerOf(byte[] response) {
         try {
             var fields = CodedInputStream.newInstance(response);

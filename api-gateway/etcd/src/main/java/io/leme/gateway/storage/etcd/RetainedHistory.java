@@ -33,8 +33,8 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
-    /// From this part on, it loses all that it may. A deletion frees space only when the history
-    /// begins after it, which halving would take many rounds to reach.
+    /// From this part of its quota on, a store keeps only the ordinary window. Deleted values are
+    /// freed only when the history begins after their deletion, and halving would take many rounds.
     private static final double FULL = 0.875;
 
     /// The retention is searched for pauses in so many steps at most.

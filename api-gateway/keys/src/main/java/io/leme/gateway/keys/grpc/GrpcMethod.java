@@ -28,7 +28,7 @@ record GrpcMethod(
         boolean waits,
         Function<Request, KeyRequest> decoder,
         @Nullable Function<byte[], LoopRequest> onLoop) {
-    /// Starts what a call without a thread does.
+    /// Starts a call on the event loop, and must not block.
     @FunctionalInterface
     interface Start<T> {
         CompletableFuture<MessageLite> start(T request, NamespaceKeys keys, Sender sender);

@@ -192,14 +192,14 @@ final class KnownCallers {
             return rights;
         }
 
-        /// Has the verbs of a call included in the renewals.
+        /// Records the verbs of a call, because a renewal decides only about verbs in use.
         void note(List<KeyRight> needed) {
             for (KeyRight each : needed) {
                 usedVerbs.add(each.verb());
             }
         }
 
-        /// The calls of a caller without permits are not seen, so nothing is known of its verbs.
+        /// Returns all verbs for a caller without permits, because its calls are not recorded.
         private List<KeyRight> verbs() {
             return rights.permits().isEmpty() || usedVerbs.isEmpty()
                     ? VERBS

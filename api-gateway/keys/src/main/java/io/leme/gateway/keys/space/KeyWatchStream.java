@@ -55,7 +55,7 @@ public final class KeyWatchStream implements AutoCloseable {
     /// Whether [#confirmNamespace] has yet to run; only the sending thread has it.
     private boolean unconfirmed;
 
-    /// True until the first response of an unconfirmed stream, which asks for no further one.
+    /// Whether the stream pauses after the next response, because its namespace is not confirmed.
     private boolean stopsAtNext;
 
     private volatile boolean started;
@@ -95,9 +95,9 @@ public final class KeyWatchStream implements AutoCloseable {
         return started;
     }
 
-    /// Reads the namespace linearizably, once, because a member that lags may still have one that
-    /// was deleted before the call began. Until then only the first response comes, which never has
-    /// events.
+    /// Checks once with a linearizable read that the namespace exists, because a lagging member may
+    /// not have applied its deletion. Before this check the stream delivers only its first
+    /// response, which has no events.
     public void confirmNamespace() {
         if (unconfirmed) {
             unconfirmed = false;

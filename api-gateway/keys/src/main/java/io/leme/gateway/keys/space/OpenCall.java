@@ -46,7 +46,7 @@ public final class OpenCall implements AutoCloseable {
     private volatile boolean outlastsOutages;
     private @Nullable KeyWatchStream stream;
 
-    /// As the first stream of the store has reported them; -1 before that.
+    /// How often the store had gone back when this call's first stream started; -1 before that.
     private final AtomicInteger rewinds = new AtomicInteger(-1);
 
     private boolean charged;
@@ -201,7 +201,7 @@ public final class OpenCall implements AutoCloseable {
         }
     }
 
-    /// Reads the namespace linearizably. If it has ended, so does the call.
+    /// Checks with a linearizable read that the namespace exists, and ends the call if not.
     ///
     /// @return the revision of the store
     public long confirmNamespace() {

@@ -65,7 +65,7 @@ final class GrpcWatchWriter implements WatchWriter {
                 };
         call.setOnReadyThreshold(READY_BYTES);
         if (relayed) {
-            // A gateway waits for them before its first request.
+            // A gateway sends its first request only after it has got the headers.
             sendHeaders();
         }
     }
