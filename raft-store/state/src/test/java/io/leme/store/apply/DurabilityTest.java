@@ -1,5 +1,6 @@
 package io.leme.store.apply;
 
+import static io.leme.fixtures.Eventually.eventually;
 import static io.leme.store.apply.StateUnderTest.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,12 +15,14 @@ import io.leme.store.consensus.LogPosition;
 import io.leme.store.error.StoreErrorException;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.hash.StateHash;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -196,33 +199,35 @@ final class DurabilityTest {
         }
     }
 
-    /// Copies until no file came or went meanwhile: the engine tidies up in the background.
+    /// Copies until no file came, went or grew meanwhile, because the engine compacts in the
+    /// background. It only appends to its files, so such a copy is that of one moment.
     private static void copyWhenQuiet(Path from, Path to) throws IOException {
         Path source = from.resolve("current");
         Path target = Files.createDirectories(to.resolve("current"));
-        List<String> before;
-        int attempts = 0;
-        do {
-            assertThat(attempts++).as("attempts to copy a quiet directory").isLessThan(100);
-            before = names(source);
-            for (String name : before) {
-                copy(source.resolve(name), target.resolve(name));
-            }
-        } while (!names(source).equals(before));
+        eventually(
+                "a copy of a quiet directory",
+                () -> {
+                    Map<String, Long> before = sizes(source);
+                    try {
+                        for (String name : sizes(target).keySet()) {
+                            Files.delete(target.resolve(name));
+                        }
+                        for (String name : before.keySet()) {
+                            Files.copy(source.resolve(name), target.resolve(name));
+                        }
+                    } catch (NoSuchFileException removed) {
+                        return false;
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                    return sizes(source).equals(before);
+                });
     }
 
-    private static void copy(Path from, Path to) throws IOException {
-        try {
-            Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING);
-        } catch (NoSuchFileException gone) {
-            Files.deleteIfExists(to);
-        }
-    }
-
-    private static List<String> names(Path directory) {
-        String[] names = directory.toFile().list();
-        assertThat(names).isNotNull();
-        return Stream.of(names).sorted().toList();
+    private static Map<String, Long> sizes(Path directory) {
+        File[] files = directory.toFile().listFiles();
+        assertThat(files).isNotNull();
+        return Stream.of(files).collect(Collectors.toMap(File::getName, File::length));
     }
 
     /// Another member's state; a second call opens what the first one left.
