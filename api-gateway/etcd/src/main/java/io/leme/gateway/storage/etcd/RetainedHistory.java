@@ -33,8 +33,9 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
-    /// From this part of its quota on, a store keeps only the ordinary window. Deleted values are
-    /// freed only when the history begins after their deletion, and halving would take many rounds.
+    /// A store keeps only the ordinary window if most members are above this part of their quota in
+    /// two rounds in a row. Deleted values are freed only when the history begins after their
+    /// deletion, and halving would take many rounds.
     private static final double FULL = 0.875;
 
     /// The retention is searched for pauses in so many steps at most.
@@ -52,6 +53,8 @@ final class RetainedHistory {
 
     /// The oldest revision of the store in the last round.
     private long knownOldest = Long.MAX_VALUE;
+
+    private boolean fullInLastRound;
 
     /// @param interval within which a running gateway writes to the store at least once
     RetainedHistory(
@@ -156,10 +159,15 @@ final class RetainedHistory {
     /// @param held the bytes of history that the store has
     private long allowedBytes(long held) {
         long configured = retention.bytes().orElse(Long.MAX_VALUE);
+        List<MemberStatus.Size> sizes = members.get();
+        boolean full = sizes.stream().filter(RetainedHistory::isFull).count() > sizes.size() / 2;
         long allowed =
-                members.get().stream()
-                        .mapToLong(each -> roomIn(each, held))
-                        .reduce(configured, Math::min);
+                full && fullInLastRound
+                        ? 0
+                        : sizes.stream()
+                                .mapToLong(each -> roomIn(each, held))
+                                .reduce(configured, Math::min);
+        fullInLastRound = full;
         if (allowed < Math.min(held, configured)) {
             warn(
                     "the history is cut to a quarter of the store's quota, and"
@@ -168,12 +176,13 @@ final class RetainedHistory {
         return allowed;
     }
 
+    private static boolean isFull(MemberStatus.Size member) {
+        return member.quotaBytes() > 0 && member.usedBytes() > member.quotaBytes() * FULL;
+    }
+
     private static long roomIn(MemberStatus.Size member, long held) {
         if (member.quotaBytes() <= 0) {
             return Long.MAX_VALUE;
-        }
-        if (member.usedBytes() > member.quotaBytes() * FULL) {
-            return 0;
         }
         long share = member.quotaBytes() / QUOTA_SHARE;
         return member.usedBytes() > member.quotaBytes() * NEARLY_FULL

@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 
 /// A store of 1,000 revisions, of which each took a second and wrote a kilobyte.
 class RetainedHistoryTest {
+    private static final MemberStatus.Size FULL = new MemberStatus.Size(0, 90_000_000, 100_000_000);
+    private static final MemberStatus.Size EMPTY = new MemberStatus.Size(0, 0, 100_000_000);
     private static final long NEWEST = 1000;
     private static final long WINDOW = 990;
 
@@ -96,11 +98,37 @@ class RetainedHistoryTest {
     }
 
     @Test
-    void aFullStoreKeepsOnlyTheWindow() {
+    void aStoreThatIsFullInTwoRoundsKeepsOnlyTheWindow() {
         oldest = 800;
-        members.add(new MemberStatus.Size(0, 90_000_000, 100_000_000));
+        members.addAll(List.of(FULL, FULL, EMPTY));
+        RetainedHistory history = history(5000, 0);
 
-        assertThat(history(5000, 0).compactionUpTo(WINDOW)).hasValue(WINDOW);
+        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW)).hasValue(WINDOW);
+    }
+
+    @Test
+    void separatePeaksOnlyHalveTheHistory() {
+        oldest = 800;
+        RetainedHistory history = history(5000, 0);
+        members.add(FULL);
+        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+        members.set(0, EMPTY);
+        assertThat(history.compactionUpTo(WINDOW)).isEmpty();
+
+        members.set(0, FULL);
+
+        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+    }
+
+    @Test
+    void oneFullMemberOfThreeOnlyHalvesTheHistory() {
+        oldest = 800;
+        members.addAll(List.of(FULL, EMPTY, EMPTY));
+        RetainedHistory history = history(5000, 0);
+
+        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
     }
 
     @Test
