@@ -38,9 +38,9 @@ final class ComparisonFlags {
             """
             Times get, list, put, delete, transaction, lease, lock and watch through gRPC,
             REST, /v3 and the Java client, one call at a time, on three machines of
-            `leme up` and three members of etcd with TLS, in turn. etcd's REST is its /v3.
-            It uses 10 keys, many keys and many namespaces, and prints the medians with the
-            worst ratio first. The Java client stays in one of the namespaces.
+            `leme up`, of the bare store and of etcd with TLS, in turn. The REST of the last
+            two is their /v3. It uses 10 keys, many keys and many namespaces, and prints the
+            medians with the worst ratio first. The Java client stays in one namespace.
             $ leme bench keys --etcd ./etcd
             * --etcd PROGRAM = etcd  The etcd to compare with.
             * --keys N = 100000  Keys of the large namespace.

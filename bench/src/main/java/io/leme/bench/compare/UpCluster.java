@@ -218,6 +218,14 @@ public final class UpCluster implements ServerGroup, AutoCloseable {
         for (OutgoingRequest request : requests) {
             administrator.awaitStatus(request, TIMEOUT, 201, 404, 429, 503);
         }
+        // The controller of namespaces writes this last, and would else do so during a measurement.
+        administrator.awaitStatus(
+                OutgoingRequest.get(core + "/configmaps/kube-root-ca.crt"),
+                TIMEOUT,
+                200,
+                404,
+                429,
+                503);
         var token =
                 OutgoingRequest.post(
                         core + "/serviceaccounts/application/token",

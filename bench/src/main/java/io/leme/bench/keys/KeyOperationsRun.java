@@ -2,6 +2,7 @@ package io.leme.bench.keys;
 
 import io.leme.bench.compare.ClusterUnderTest;
 import io.leme.bench.compare.UpCluster;
+import io.leme.bench.keys.GapTable.Contender;
 import io.leme.bench.keys.KeyClient.Tenant;
 import io.leme.bench.run.BenchCommand;
 import io.leme.common.cli.CommandLine;
@@ -28,9 +29,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/// Runs `leme bench keys`. Both clusters keep the data of earlier stages, so those with little come
+/// Runs `leme bench keys`. The clusters keep the data of earlier stages, so those with little come
 /// first.
 public record KeyOperationsRun(CommandLine line) implements BenchCommand {
     private static final int MACHINES = 3;
@@ -48,7 +48,7 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
     ///
     /// @param apis the rows that its times belong to
     private record Series(
-            boolean ofLeme, List<String> apis, KeyClient client, List<Tenant> tenants) {}
+            Contender contender, List<String> apis, KeyClient client, List<Tenant> tenants) {}
 
     public int run() throws Exception {
         requirePositive("--duration");
@@ -59,13 +59,9 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
         var table = new GapTable();
         try (var closer = new Closer()) {
             Path data = closer.add(DataDirectory.create(tempDirectory())).path();
-            var etcd =
-                    closer.add(
-                            LocalCluster.start(
-                                    etcdProgram.with(ClusterUnderTest.LARGE_QUOTA),
-                                    MACHINES,
-                                    Files.createDirectory(data.resolve("etcd")),
-                                    Network.TLS));
+            Target etcd = startBare(etcdProgram, data.resolve("etcd"), closer);
+            Target store =
+                    startBare(ServerProgram.leme(javaOptions()), data.resolve("store"), closer);
             var leme =
                     closer.add(
                             UpCluster.start(
@@ -75,17 +71,13 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
                                     data,
                                     false));
             Duration shortWarmUp = line.seconds("--duration").dividedBy(WARM_UPS_IN_DURATION);
-            measure(
-                    leme,
-                    etcd.target(),
-                    new Stage("few", 1, FEW_KEYS, line.seconds("--warm-up")),
-                    table);
-            measure(leme, etcd.target(), new Stage("many", 1, keys, shortWarmUp), table);
-            measure(
-                    leme,
-                    etcd.target(),
-                    new Stage("team", namespaces, FEW_KEYS, shortWarmUp),
-                    table);
+            for (Stage stage :
+                    List.of(
+                            new Stage("few", 1, FEW_KEYS, line.seconds("--warm-up")),
+                            new Stage("many", 1, keys, shortWarmUp),
+                            new Stage("team", namespaces, FEW_KEYS, shortWarmUp))) {
+                measure(leme, store, etcd, stage, table);
+            }
         }
         String text =
                 "%s; %s; medians of one call at a time%n%s"
@@ -93,6 +85,17 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
         System.out.print(text);
         write("keys.txt", text);
         return 0;
+    }
+
+    private static Target startBare(ServerProgram program, Path directory, Closer closer)
+            throws IOException, InterruptedException {
+        return closer.add(
+                        LocalCluster.start(
+                                program.with(ClusterUnderTest.LARGE_QUOTA),
+                                MACHINES,
+                                Files.createDirectory(directory),
+                                Network.TLS))
+                .target();
     }
 
     /// @param name with which its namespaces begin
@@ -105,7 +108,7 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
         }
     }
 
-    private void measure(UpCluster leme, Target etcd, Stage stage, GapTable table)
+    private void measure(UpCluster leme, Target store, Target etcd, Stage stage, GapTable table)
             throws Exception {
         System.err.println(stage.title() + ": filling and warming up");
         List<String> names =
@@ -123,15 +126,18 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
         try (var closer = new Closer()) {
             List<Series> ofLeme =
                     connect(
-                            true,
+                            Contender.GATEWAYS,
                             new Target(leme.target().endpoints(), leme.target().tls()),
                             tenants,
                             closer);
-            List<Series> ofEtcd = connect(false, etcd, prefixes, closer);
+            List<Series> ofStore = connect(Contender.BARE_STORE, store, prefixes, closer);
+            List<Series> ofEtcd = connect(Contender.ETCD, etcd, prefixes, closer);
             warmUp(ofEtcd, line.seconds("--duration").dividedBy(2 * WARM_UPS_IN_DURATION));
+            warmUp(ofStore, stage.warmUp.dividedBy(2));
             warmUp(ofLeme, stage.warmUp);
             System.err.println(stage.title() + ": measuring");
-            var all = new ArrayList<>(Stream.concat(ofLeme.stream(), ofEtcd.stream()).toList());
+            var all = new ArrayList<Series>();
+            List.of(ofLeme, ofStore, ofEtcd).forEach(all::addAll);
             var limit = new WaitLimit(line.seconds("--duration"));
             do {
                 // No series always meets what the same other one has left to do.
@@ -145,7 +151,7 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
                                                     table.add(
                                                             new GapTable.Row(
                                                                     operation, api, stage.title()),
-                                                            each.ofLeme,
+                                                            each.contender,
                                                             nanos)))
                             .run();
                 }
@@ -156,7 +162,7 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
     /// Also writes the keys. The Java client has the credentials of one tenant, so it uses only
     /// that.
     private static List<Series> connect(
-            boolean ofLeme, Target target, List<Tenant> tenants, Closer closer)
+            Contender contender, Target target, List<Tenant> tenants, Closer closer)
             throws IOException, InterruptedException, ExecutionException {
         var grpc =
                 new GrpcKeyClient(closer.add(Connections.open(target, MACHINES)), new AtomicLong());
@@ -175,19 +181,20 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
         }
         runAll(fills);
         var http = closer.add(new HttpServers(target));
+        boolean hasRest = contender == Contender.GATEWAYS;
         var series = new ArrayList<Series>();
-        series.add(new Series(ofLeme, List.of("gRPC"), grpc, tenants));
+        series.add(new Series(contender, List.of("gRPC"), grpc, tenants));
         series.add(
                 new Series(
-                        ofLeme,
-                        ofLeme ? List.of("/v3") : List.of("/v3", "REST"),
+                        contender,
+                        hasRest ? List.of("/v3") : List.of("/v3", "REST"),
                         new JsonKeyClient(http),
                         tenants));
-        if (ofLeme) {
-            series.add(new Series(true, List.of("REST"), new RestKeyClient(http), tenants));
+        if (hasRest) {
+            series.add(new Series(contender, List.of("REST"), new RestKeyClient(http), tenants));
         }
         var java = JavaKeyClient.connect(target, tenants.getFirst(), closer);
-        series.add(new Series(ofLeme, List.of("Java"), java, tenants.subList(0, 1)));
+        series.add(new Series(contender, List.of("Java"), java, tenants.subList(0, 1)));
         return series;
     }
 

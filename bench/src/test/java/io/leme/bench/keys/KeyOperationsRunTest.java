@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.bench.ShortLivedJvm;
 import io.leme.bench.command.BenchCommands;
+import io.leme.bench.keys.GapTable.Contender;
 import io.leme.bench.keys.OperationCycle.KeyOperation;
 import io.leme.common.cli.CommandLine;
 import io.leme.fixtures.Programs;
@@ -20,7 +21,7 @@ class KeyOperationsRunTest {
 
     @Test
     @Tag("process")
-    void timesEveryOperationThroughEveryApiOnBothServers() throws Exception {
+    void timesEveryOperationThroughEveryApiOnAllServers() throws Exception {
         Programs.require("etcd");
         var words =
                 List.of(
@@ -52,15 +53,18 @@ class KeyOperationsRunTest {
         var table = new GapTable();
         var get = new GapTable.Row(KeyOperation.GET, "gRPC", "few");
         var put = new GapTable.Row(KeyOperation.PUT, "REST", "few");
-        LongStream.of(1000, 2000, 90_000).forEach(nanos -> table.add(get, true, nanos));
-        table.add(get, false, 4000);
-        table.add(put, true, 3000);
-        table.add(put, false, 2000);
+        LongStream.of(1000, 2000, 90_000)
+                .forEach(nanos -> table.add(get, Contender.GATEWAYS, nanos));
+        table.add(get, Contender.ETCD, 4000);
+        table.add(put, Contender.GATEWAYS, 3000);
+        table.add(put, Contender.ETCD, 2000);
+        table.add(get, Contender.BARE_STORE, 1000);
+        table.add(put, Contender.BARE_STORE, 1500);
 
         assertThat(table.text().lines().skip(1).map(line -> line.replaceAll(" +", " ")))
                 .containsExactly(
-                        "put REST few 3.00 2.00 1.50 1",
-                        "get gRPC few 2.00 4.00 0.50 3",
-                        "Leme is slower in 1 of 2 rows.");
+                        "put REST few 3.00 2.00 1.50 0.75 1",
+                        "get gRPC few 2.00 4.00 0.50 0.25 3",
+                        "Leme is slower in 1 of 2 rows, and its bare store in 0.");
     }
 }
