@@ -27,6 +27,11 @@ record StagesCommand(CommandLine line) implements BenchCommand {
         List<PathStage> named = line.choices("--stages", PathStage.class);
         Set<PathStage> stages =
                 named.isEmpty() ? EnumSet.allOf(PathStage.class) : EnumSet.copyOf(named);
+        if (!System.getProperty("os.name").equals("Linux")
+                && stages.removeIf(PathStage::isPartOfKeyPut)) {
+            System.err.println(
+                    "Left out: the stages that measure processor time, which need Linux");
+        }
         Duration warmUp = length("--warm-up", Duration.ZERO);
         Duration duration = length("--duration", MIN_DURATION);
         Optional<StageResults> baseline = line.path("--baseline").flatMap(this::baseline);

@@ -381,8 +381,8 @@ public final class BenchCommands {
             $ leme bench stages --baseline leme-bench-stages/stages.json
             * --baseline FILE  Compare with the stages.json of an earlier run.
             * --stages LIST  Any of decode, update, patch, encode, key-put, key-port,
-                key-rest-put, parse, envelope, log, apply, sweep, match, fan-out, cache, deliver
-                (default: all).
+                key-rest-put, key-members, parse, envelope, log, apply, sweep, match, fan-out,
+                cache, deliver (default: all).
             --duration DURATION = 5s  Length of the measurement of each stage.
             --warm-up DURATION = 7s  Unmeasured time before it.
             * --output-dir --output DIR = leme-bench-stages  Directory for the results.

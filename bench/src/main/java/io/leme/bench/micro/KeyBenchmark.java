@@ -4,24 +4,28 @@ import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
+import io.leme.bench.cost.ProcessorProfiler;
 import io.leme.gateway.http.CallHead;
 import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.LoopCalls;
 import io.leme.gateway.http.Reply;
 import io.leme.gateway.http.request.Query;
 import io.leme.gateway.keys.KeyApi;
+import io.leme.store.net.NettyPorts;
 import io.leme.testbed.load.Loads;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.PutRequest;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -38,6 +42,8 @@ public class KeyBenchmark extends Microbenchmark {
     @Param({"256", "3000"})
     private int valueBytes = 256;
 
+    private final EventLoopGroup clientLoop =
+            NettyPorts.eventLoops(ProcessorProfiler.CLIENT_THREAD, 1);
     private KeyApi.@Nullable Port keys;
     private KVGrpc.@Nullable KVFutureStub client;
     private byte[] value = {};
@@ -62,8 +68,11 @@ public class KeyBenchmark extends Microbenchmark {
                 NettyChannelBuilder.forAddress("127.0.0.1", gateway.port)
                         .sslContext(
                                 GrpcSslContexts.forClient().trustManager(gateway.authority).build())
+                        .channelType(NioSocketChannel.class)
+                        .eventLoopGroup(clientLoop)
                         .directExecutor()
                         .build();
+        closer.add("client loop", clientLoop::close);
         closer.add("client", channel::shutdownNow);
         client = KVGrpc.newFutureStub(channel);
         // The caller becomes known in the background.
@@ -84,15 +93,14 @@ public class KeyBenchmark extends Microbenchmark {
         return response;
     }
 
-    /// As [#grpcPut], with TLS and HTTP/2, and a client that runs beside the port.
+    /// As [#grpcPut], with TLS and HTTP/2. The client sends on a thread of its own.
     @Benchmark
     @OperationsPerInvocation(BURST)
     public void throughPort() throws InterruptedException, ExecutionException {
-        List<Future<?>> puts = new ArrayList<>(BURST);
-        for (int i = 0; i < BURST; i++) {
-            puts.add(Objects.requireNonNull(client).put(put));
-        }
-        for (Future<?> each : puts) {
+        KVGrpc.KVFutureStub stub = Objects.requireNonNull(client);
+        var burst =
+                clientLoop.submit(() -> Stream.generate(() -> stub.put(put)).limit(BURST).toList());
+        for (Future<?> each : burst.get().reversed()) {
             each.get();
         }
     }

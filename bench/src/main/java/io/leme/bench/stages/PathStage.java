@@ -6,6 +6,7 @@ import io.leme.bench.micro.GatewayBenchmark;
 import io.leme.bench.micro.KeyBenchmark;
 import io.leme.bench.micro.LogWriteBenchmark;
 import io.leme.bench.micro.PodWriteBenchmark;
+import io.leme.bench.micro.ReplicatedPutBenchmark;
 import io.leme.bench.micro.RequestParseBenchmark;
 import io.leme.bench.micro.SweepBenchmark;
 import io.leme.bench.micro.WatchCacheBenchmark;
@@ -26,6 +27,7 @@ public enum PathStage {
     KEY_PUT(KeyBenchmark.class, "grpcPut", "forwards the put of a key instead"),
     KEY_PORT(KeyBenchmark.class, "throughPort", "does that with TLS and HTTP/2"),
     KEY_REST_PUT(KeyBenchmark.class, "restPut", "does that for REST, with all filters"),
+    KEY_MEMBERS(ReplicatedPutBenchmark.class, "put", "does all the rest, on three members"),
     PARSE(RequestParseBenchmark.class, "parse", "parses and checks the put"),
     ENVELOPE(EnvelopeCodecBenchmark.class, "encode", "encodes it for the log"),
     LOG(LogWriteBenchmark.class, "write", "writes and syncs the entry"),
@@ -57,7 +59,7 @@ public enum PathStage {
                         .param("valueBytes", VALUE_BYTES);
         return switch (this) {
             case DECODE, UPDATE, PATCH, ENCODE, PARSE, CACHE, DELIVER -> options;
-            case KEY_PUT, KEY_PORT, KEY_REST_PUT -> options;
+            case KEY_PUT, KEY_PORT, KEY_REST_PUT, KEY_MEMBERS -> options;
             case ENVELOPE -> options.operationsPerInvocation(1);
             case LOG -> options.param("entryBytes", VALUE_BYTES).param("zeros", "OF_SMALL");
             case APPLY -> options.operationsPerInvocation(1).param("stamping", "TIME_AND_AUTHOR");
@@ -65,6 +67,12 @@ public enum PathStage {
             case MATCH -> options.param("watchers", "100000").param("watched", "KEY");
             case FAN_OUT -> options.param("watchers", "100").param("burst", "64");
         };
+    }
+
+    /// Whether it is one of the stages that make up the put of a key. They work on several threads,
+    /// so their time is processor time.
+    public boolean isPartOfKeyPut() {
+        return this == KEY_PORT || this == KEY_MEMBERS;
     }
 
     boolean isInGateway() {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The results of one run, their file and their tables.
@@ -95,7 +96,18 @@ public record StageResults(String machine, Map<PathStage, StageCost> costs) {
         costs.forEach((stage, cost) ->
                 rows.add(
                         List.of(stage.toString(), stage.description(), cost.time(), cost.bytes())));
-        return "%s%n%s".formatted(machine, TextTable.layOut(rows));
+        return "%s%n%s%s".formatted(machine, TextTable.layOut(rows), keyPut());
+    }
+
+    private String keyPut() {
+        List<PathStage> parts =
+                Stream.of(PathStage.values()).filter(PathStage::isPartOfKeyPut).toList();
+        if (!costs.keySet().containsAll(parts)) {
+            return "";
+        }
+        double micros = parts.stream().map(costs::get).mapToDouble(StageCost::micros).sum();
+        return "The stages %s add up to a key's put: %s us of processor time.%n"
+                .formatted(parts, Spread.format(micros));
     }
 
     /// A table of each stage's time and allocation in `baseline`, and of their change.

@@ -1,5 +1,6 @@
 package io.leme.bench.stages;
 
+import io.leme.bench.cost.ProcessorProfiler;
 import io.leme.bench.stages.StageResults.StageCost;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -20,6 +21,8 @@ import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
+import org.openjdk.jmh.util.ListStatistics;
+import org.openjdk.jmh.util.Statistics;
 
 /// Measures stages with JMH, each in a new JVM.
 ///
@@ -28,6 +31,11 @@ import org.openjdk.jmh.runner.options.TimeValue;
 public record StageRunner(Duration warmUp, Duration duration, Path data, Path logs) {
     private static final int WARM_UP_ITERATIONS = 3;
     private static final int ITERATIONS = 10;
+    private static final double CONFIDENCE = 0.999;
+
+    /// A stage with sockets runs so much more code that it warms up this many times as long.
+    private static final int LONG_WARM_UP = 8;
+
     private static final Pattern COLLECTOR =
             Pattern.compile("-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC");
 
@@ -36,24 +44,30 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
 
     public StageCost measure(PathStage stage) throws IOException, InterruptedException {
         Path log = logs.resolve(stage + ".log");
+        Duration ownWarmUp = warmUp.multipliedBy(stage.isPartOfKeyPut() ? LONG_WARM_UP : 1);
         ChainedOptionsBuilder options =
                 stage.options()
                         .mode(Mode.AverageTime)
                         .timeUnit(TimeUnit.MICROSECONDS)
                         .warmupIterations(warmUp.isZero() ? 0 : WARM_UP_ITERATIONS)
-                        .warmupTime(time(warmUp.dividedBy(WARM_UP_ITERATIONS)))
+                        .warmupTime(time(ownWarmUp.dividedBy(WARM_UP_ITERATIONS)))
                         .measurementIterations(ITERATIONS)
                         .measurementTime(time(duration.dividedBy(ITERATIONS)))
-                        .timeout(time(GRACE.plus(warmUp).plus(duration)))
+                        .timeout(time(GRACE.plus(ownWarmUp).plus(duration)))
                         .jvmArgsPrepend(heapOptions(stage))
                         .jvmArgsAppend("-Djava.io.tmpdir=" + data)
                         .addProfiler(GCProfiler.class)
+                        .addProfiler(ProcessorProfiler.class)
                         .shouldFailOnError(true)
                         .output(log.toString());
         try {
             RunResult run = new Runner(options.build()).runSingle();
-            Result<?> time = run.getPrimaryResult();
-            return new StageCost(time.getScore(), time.getScoreError(), allocatedBytes(run));
+            Statistics time =
+                    stage.isPartOfKeyPut()
+                            ? processorTime(run)
+                            : run.getPrimaryResult().getStatistics();
+            return new StageCost(
+                    time.getMean(), time.getMeanErrorAt(CONFIDENCE), allocatedBytes(run));
         } catch (RunnerException | IllegalStateException failure) {
             if (isInterruption(failure)) {
                 throw new InterruptedException("the stage " + stage + " was interrupted");
@@ -82,6 +96,16 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
             options.add(stage.isInGateway() ? "-XX:+UseParallelGC" : "-XX:+UseSerialGC");
         }
         return options.toArray(String[]::new);
+    }
+
+    /// Leaves out the last iteration, because the teardown has ended its threads.
+    private static Statistics processorTime(RunResult run) {
+        return new ListStatistics(
+                run.getAggregatedResult().getIterationResults().stream()
+                        .limit(ITERATIONS - 1)
+                        .map(each -> each.getSecondaryResults().get(ProcessorProfiler.MICROS))
+                        .mapToDouble(each -> Objects.requireNonNull(each).getScore())
+                        .toArray());
     }
 
     /// Prefers the benchmark's own counters, which leave out its setup. The profiler counts the

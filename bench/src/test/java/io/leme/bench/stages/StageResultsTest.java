@@ -57,4 +57,21 @@ final class StageResultsTest {
                         fan-out  10.0 +- 1.00  +20% (within error)  100          +64 B
                         """);
     }
+
+    @Test
+    void addsUpTheStagesOfAKeysPutOnlyIfItHasAll() {
+        var port = new StageCost(20, 1, 100);
+        var all =
+                Map.of(
+                        PathStage.KEY_PORT,
+                        port,
+                        PathStage.KEY_PUT,
+                        new StageCost(3, 1, 100),
+                        PathStage.KEY_MEMBERS,
+                        new StageCost(50, 1, 100));
+
+        assertThat(new StageResults("", all).table()).contains("a key's put: 70.0 us");
+        assertThat(new StageResults("", Map.of(PathStage.KEY_PORT, port)).table())
+                .doesNotContain("add up");
+    }
 }
