@@ -1,6 +1,8 @@
 package io.leme.gateway.storage.etcd;
 
 import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorReason;
+import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
 import io.leme.client.kv.Kv;
 import io.leme.client.kv.RangeResult;
@@ -95,6 +97,10 @@ public final class RetainingCompactor {
         afterRecording.run();
         try {
             kv.put(Compactor.KEY, ByteSequence.utf8(Long.toString(oldest)));
+        } catch (StoreException failure) {
+            if (!failure.is(ErrorReason.NO_SPACE)) {
+                throw failure;
+            }
         } finally {
             history.compactionUpTo(oldest).ifPresent(revision -> Compactor.compact(kv, revision));
         }
