@@ -112,10 +112,9 @@ record StoreTraining(LoadCommands options, Optional<KeyApplication> application)
             for (int leader : List.of(0, 1)) {
                 makeLeader(leader);
                 load(connections);
+                heavyJobs(connections);
                 if (application.isPresent()) {
                     OperationTraining.run(application.get(), OPERATION_CYCLES);
-                } else {
-                    heavyJobs(connections);
                 }
                 // A write to a key with compacted history takes other branches, which the profile
                 // has to include.

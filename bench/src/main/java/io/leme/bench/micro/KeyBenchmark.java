@@ -72,7 +72,7 @@ public class KeyBenchmark extends Microbenchmark {
                         .eventLoopGroup(clientLoop)
                         .directExecutor()
                         .build();
-        closer.add("client loop", clientLoop::close);
+        closer.add("client loop", clientLoop);
         closer.add("client", channel::shutdownNow);
         client = KVGrpc.newFutureStub(channel);
         // The caller becomes known in the background.
