@@ -3,6 +3,7 @@ package io.leme.gateway.storage.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.client.LemeClient;
+import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.ByteSequence;
@@ -12,6 +13,8 @@ import io.leme.client.kv.RangeOptions;
 import io.leme.gateway.config.HistoryRetention;
 import io.leme.testbed.cluster.EtcdProcess;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -133,6 +136,42 @@ class CompactorTest {
         assertThat(isKept(first)).isTrue();
         assertThat(othersWindow.oldest()).isEqualTo(first);
         assertThat(log).singleElement().asString().contains("etcd");
+    }
+
+    @Test
+    void aStoreThatRefusesWritesForLackOfSpaceIsCompactedWithoutAFailure() {
+        InvocationHandler refusesPuts =
+                (_, method, arguments) -> {
+                    if (method.getName().equals("put")) {
+                        throw new StoreException(
+                                ErrorFamily.UNKNOWN_OUTCOME,
+                                ErrorReason.NO_SPACE.code(),
+                                ErrorReason.NO_SPACE.text());
+                    }
+                    return method.invoke(kv, arguments);
+                };
+        var full =
+                (Kv)
+                        Proxy.newProxyInstance(
+                                Kv.class.getClassLoader(), new Class<?>[] {Kv.class}, refusesPuts);
+        var retention = new HistoryRetention(Optional.of(Duration.ofDays(1)), OptionalLong.empty());
+        var history =
+                new RetainedHistory(
+                        client.history(),
+                        List::of,
+                        retention,
+                        Duration.ZERO,
+                        InstantSource.system(),
+                        _ -> {});
+        var compactor = new RetainingCompactor(full, new ReadWindow(), history, () -> {});
+        long old = change();
+        change();
+
+        for (int round = 0; round < 3; round++) {
+            compactor.run();
+        }
+
+        assertThat(isKept(old)).isFalse();
     }
 
     private Compactor compactor() {
