@@ -376,7 +376,7 @@ public final class BenchCommands {
 
     private static final String STAGES =
             """
-            Runs JMH for about three minutes, from the gateway's decoding of a pod to the
+            Runs JMH for about six minutes, from the gateway's decoding of a pod to the
             delivery of its event. Writes time and allocation to stages.txt and stages.json.
             $ leme bench stages --baseline leme-bench-stages/stages.json
             * --baseline FILE  Compare with the stages.json of an earlier run.

@@ -33,7 +33,8 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.slf4j.LoggerFactory;
 
 /// Measures the work of three members for one put of a key, from the call of a gateway in their
-/// process to its answer. They share this JVM, sync their logs, and use TLS among them.
+/// process to its answer. They share this JVM, sync their logs, and use TLS among them. Their
+/// caches hold all keys.
 public class ReplicatedPutBenchmark extends Microbenchmark {
     private static final int MEMBERS = 3;
     private static final int IN_FLIGHT = 256;
@@ -53,8 +54,9 @@ public class ReplicatedPutBenchmark extends Microbenchmark {
 
     @Setup
     public void open() throws IOException {
-        ((Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME))
-                .setLevel(ch.qos.logback.classic.Level.ERROR);
+        if (LoggerFactory.getLogger("io.leme") instanceof Logger ofMembers) {
+            ofMembers.setLevel(ch.qos.logback.classic.Level.ERROR);
+        }
         keys = new KeyGenerator("bench/", KEYS, valueBytes);
         Path directory = directory(closer);
         List<Integer> ports = ServerPorts.next(MEMBERS);

@@ -106,7 +106,7 @@ public record StageResults(String machine, Map<PathStage, StageCost> costs) {
             return "";
         }
         double micros = parts.stream().map(costs::get).mapToDouble(StageCost::micros).sum();
-        return "The stages %s add up to a key's put: %s us of processor time.%n"
+        return "The stages %s cover a key's put, in %s us of processor time.%n"
                 .formatted(parts, Spread.format(micros));
     }
 

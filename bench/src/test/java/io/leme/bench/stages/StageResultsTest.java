@@ -70,8 +70,8 @@ final class StageResultsTest {
                         PathStage.KEY_MEMBERS,
                         new StageCost(50, 1, 100));
 
-        assertThat(new StageResults("", all).table()).contains("a key's put: 70.0 us");
+        assertThat(new StageResults("", all).table()).contains("a key's put, in 70.0 us");
         assertThat(new StageResults("", Map.of(PathStage.KEY_PORT, port)).table())
-                .doesNotContain("add up");
+                .doesNotContain("cover");
     }
 }
