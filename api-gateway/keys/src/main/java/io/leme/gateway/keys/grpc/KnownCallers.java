@@ -24,13 +24,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The decisions about recent callers, by the heads of their calls. A caller becomes known in the
-/// background, while the filters serve its second call, and only with valid credentials.
+/// background, while the filters serve its first call, and only with valid credentials.
 ///
 /// Threads: any; nothing waits.
 final class KnownCallers {
@@ -50,8 +49,6 @@ final class KnownCallers {
     /// Limits what calls with invalid credentials can cause.
     private static final int MAX_INTRODUCTIONS = 4;
 
-    private static final int SEEN_CALLERS = 4096;
-
     /// The decisions, and the fields of a head beside their texts.
     private static final int CALLER_BYTES = 8 * 1024;
 
@@ -62,10 +59,6 @@ final class KnownCallers {
     private final LongSupplier nanoTime;
     private final Cache<CallHead, Caller> callers;
     private final Semaphore introductions = new Semaphore(MAX_INTRODUCTIONS);
-
-    /// The hash codes of recent unknown callers. Many make only one call, which an introduction
-    /// beside it would slow down.
-    private final AtomicIntegerArray seen = new AtomicIntegerArray(SEEN_CALLERS);
 
     /// What a caller may do in its namespace.
     ///
@@ -140,10 +133,7 @@ final class KnownCallers {
     }
 
     private void introduce(CallHead head) {
-        int hash = head.hashCode();
-        if (seen.getAndSet(Math.floorMod(hash, SEEN_CALLERS), hash) == hash
-                && decisions.canDecide()
-                && introductions.tryAcquire()) {
+        if (decisions.canDecide() && introductions.tryAcquire()) {
             Thread.startVirtualThread(() -> {
                 try {
                     decide(head, VERBS)
