@@ -49,7 +49,7 @@ record StoreTraining(LoadCommands options, Optional<KeyApplication> application)
 
     private static final int IN_FLIGHT_THROUGH_GATEWAYS = 16;
 
-    /// How often each API gets each operation in one role. They share most of their code.
+    /// The calls of each operation through each API, as follower and again as leader.
     private static final int OPERATION_CYCLES = 120;
 
     /// The updates of one role. Most are lone, because much code runs once for each log entry.

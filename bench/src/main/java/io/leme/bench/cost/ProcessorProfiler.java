@@ -16,7 +16,7 @@ import org.openjdk.jmh.results.ScalarResult;
 public final class ProcessorProfiler implements InternalProfiler {
     public static final String MICROS = "processor";
 
-    /// Begins the names of the client's threads.
+    /// The name prefix of the client's threads.
     public static final String CLIENT_THREAD = "bench-client";
 
     private static final Pattern COUNTED =

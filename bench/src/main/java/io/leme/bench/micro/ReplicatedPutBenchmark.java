@@ -98,7 +98,7 @@ public class ReplicatedPutBenchmark extends Microbenchmark {
         return ((StoreSettings.Request.Start) StoreSettings.parse(flags, Map.of())).settings();
     }
 
-    /// Sends the guarded put of a gateway to the next member, as soon as an earlier one has ended.
+    /// Waits for a free slot, and sends the next member a put in a transaction, as gateways do.
     @Benchmark
     public void put() throws InterruptedException {
         slots.acquire();

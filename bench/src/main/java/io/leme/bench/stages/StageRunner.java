@@ -33,7 +33,7 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
     private static final int ITERATIONS = 10;
     private static final double CONFIDENCE = 0.999;
 
-    /// A stage with sockets runs so much more code that it warms up this many times as long.
+    /// Multiplies the warm-up of stages with sockets, because they have more code to compile.
     private static final int LONG_WARM_UP = 8;
 
     private static final Pattern COLLECTOR =

@@ -33,9 +33,9 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
-    /// A store keeps only the ordinary window if most members are above this part of their quota in
-    /// two rounds in a row. Deleted values are freed only when the history begins after their
-    /// deletion, and halving would take many rounds.
+    /// A store keeps only the ordinary window if most of the members that answer are above this
+    /// part of their quota in two rounds in a row. Deleted values are freed only when the history
+    /// begins after their deletion, and halving would take many rounds.
     private static final double FULL = 0.875;
 
     /// The retention is searched for pauses in so many steps at most.
