@@ -33,9 +33,9 @@ final class RetainedHistory {
     /// From this part of its quota on, a store loses half of its history in each round.
     private static final double NEARLY_FULL = 0.75;
 
-    /// A store keeps only the ordinary window if most of the members that answer are above this
-    /// part of their quota in two rounds in a row. Deleted values are freed only when the history
-    /// begins after their deletion, and halving would take many rounds.
+    /// A store keeps only the ordinary window if it is above this part of its quota in two rounds
+    /// in a row. Deleted values are freed only when the history begins after their deletion, and
+    /// halving would take many rounds.
     private static final double FULL = 0.875;
 
     /// The retention is searched for pauses in so many steps at most.
@@ -44,7 +44,7 @@ final class RetainedHistory {
     private static final Duration MIN_STEP = Duration.ofMinutes(1);
 
     private final History store;
-    private final Supplier<List<MemberStatus.Size>> members;
+    private final Supplier<Members> members;
     private final HistoryRetention retention;
     private final Duration interval;
     private final InstantSource clock;
@@ -56,10 +56,19 @@ final class RetainedHistory {
 
     private boolean fullInLastRound;
 
+    /// @param sizes of the members that answer; a gateway of `leme up` reaches only its own
+    record Members(int count, List<MemberStatus.Size> sizes) {
+        /// A minority decides only while the store refuses writes, because its sizes may be wrong.
+        boolean areFull(boolean refusesWrites) {
+            return sizes.stream().filter(RetainedHistory::isFull).count()
+                    > (refusesWrites ? 0 : count / 2);
+        }
+    }
+
     /// @param interval within which a running gateway writes to the store at least once
     RetainedHistory(
             History store,
-            Supplier<List<MemberStatus.Size>> members,
+            Supplier<Members> members,
             HistoryRetention retention,
             Duration interval,
             InstantSource clock,
@@ -75,7 +84,8 @@ final class RetainedHistory {
     /// The revision to compact at; empty if there is nothing to compact.
     ///
     /// @param window the oldest revision of the ordinary API, which is always kept
-    OptionalLong compactionUpTo(long window) {
+    /// @param refusesWrites whether the store has just refused a write for lack of space
+    OptionalLong compactionUpTo(long window, boolean refusesWrites) {
         Location bounds;
         try {
             bounds = store.locateByArrival(Locator.newest());
@@ -91,7 +101,7 @@ final class RetainedHistory {
                     window, "revisions get times when all members of the store are upgraded");
         }
         long held = bounds.newest().historyBytes() - first.historyBytes();
-        long allowed = allowedBytes(held);
+        long allowed = allowedBytes(held, refusesWrites);
         long oldest = bounds.oldest().revision();
         if (oldest > knownOldest && held < allowed / 2 && isRecent(first)) {
             warn(
@@ -157,14 +167,14 @@ final class RetainedHistory {
     }
 
     /// @param held the bytes of history that the store has
-    private long allowedBytes(long held) {
+    private long allowedBytes(long held, boolean refusesWrites) {
         long configured = retention.bytes().orElse(Long.MAX_VALUE);
-        List<MemberStatus.Size> sizes = members.get();
-        boolean full = sizes.stream().filter(RetainedHistory::isFull).count() > sizes.size() / 2;
+        Members now = members.get();
+        boolean full = now.areFull(refusesWrites);
         long allowed =
                 full && fullInLastRound
                         ? 0
-                        : sizes.stream()
+                        : now.sizes().stream()
                                 .mapToLong(each -> roomIn(each, held))
                                 .reduce(configured, Math::min);
         fullInLastRound = full;

@@ -59,7 +59,9 @@ public final class RetainingCompactor {
         var history =
                 new RetainedHistory(
                         client.history(),
-                        () -> space(client),
+                        () ->
+                                new RetainedHistory.Members(
+                                        client.maintenance().members(false).size(), sizes(client)),
                         retention,
                         interval,
                         clock,
@@ -72,7 +74,7 @@ public final class RetainingCompactor {
     }
 
     /// The sizes of the members that answer.
-    private static List<MemberStatus.Size> space(LemeClient client) {
+    private static List<MemberStatus.Size> sizes(LemeClient client) {
         return client.maintenance().endpoints().stream()
                 .map(each ->
                         client.maintenance()
@@ -95,14 +97,17 @@ public final class RetainingCompactor {
         long oldest = Math.max(window.oldest(), intervalAgo <= found.revision() ? intervalAgo : 0);
         window.set(oldest);
         afterRecording.run();
+        boolean refusesWrites = false;
         try {
             kv.put(Compactor.KEY, ByteSequence.utf8(Long.toString(oldest)));
         } catch (StoreException failure) {
-            if (!failure.is(ErrorReason.NO_SPACE)) {
+            refusesWrites = failure.is(ErrorReason.NO_SPACE);
+            if (!refusesWrites) {
                 throw failure;
             }
         } finally {
-            history.compactionUpTo(oldest).ifPresent(revision -> Compactor.compact(kv, revision));
+            history.compactionUpTo(oldest, refusesWrites)
+                    .ifPresent(revision -> Compactor.compact(kv, revision));
         }
     }
 }

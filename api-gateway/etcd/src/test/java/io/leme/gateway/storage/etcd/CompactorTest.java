@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -109,16 +110,7 @@ class CompactorTest {
     @Test
     void aRetainingCompactorKeepsTheTurnAndFallsBackOnAnEtcd() {
         List<String> log = new ArrayList<>();
-        var retention = new HistoryRetention(Optional.of(Duration.ofDays(1)), OptionalLong.empty());
-        var history =
-                new RetainedHistory(
-                        client.history(),
-                        List::of,
-                        retention,
-                        Duration.ZERO,
-                        InstantSource.system(),
-                        log::add);
-        var retaining = new RetainingCompactor(kv, new ReadWindow(), history, () -> {});
+        var retaining = retaining(kv, log::add);
         var othersWindow = new ReadWindow();
         var other = new Compactor(kv, othersWindow, () -> {});
         long old = change();
@@ -154,16 +146,7 @@ class CompactorTest {
                 (Kv)
                         Proxy.newProxyInstance(
                                 Kv.class.getClassLoader(), new Class<?>[] {Kv.class}, refusesPuts);
-        var retention = new HistoryRetention(Optional.of(Duration.ofDays(1)), OptionalLong.empty());
-        var history =
-                new RetainedHistory(
-                        client.history(),
-                        List::of,
-                        retention,
-                        Duration.ZERO,
-                        InstantSource.system(),
-                        _ -> {});
-        var compactor = new RetainingCompactor(full, new ReadWindow(), history, () -> {});
+        var compactor = retaining(full, _ -> {});
         long old = change();
         change();
 
@@ -172,6 +155,18 @@ class CompactorTest {
         }
 
         assertThat(isKept(old)).isFalse();
+    }
+
+    private RetainingCompactor retaining(Kv store, Consumer<String> log) {
+        var history =
+                new RetainedHistory(
+                        client.history(),
+                        () -> new RetainedHistory.Members(1, List.of()),
+                        new HistoryRetention(Optional.of(Duration.ofDays(1)), OptionalLong.empty()),
+                        Duration.ZERO,
+                        InstantSource.system(),
+                        log);
+        return new RetainingCompactor(store, new ReadWindow(), history, () -> {});
     }
 
     private Compactor compactor() {

@@ -29,6 +29,7 @@ class RetainedHistoryTest {
 
     private final List<String> log = new ArrayList<>();
     private final List<MemberStatus.Size> members = new ArrayList<>();
+    private int unreached;
     private long oldest = 1;
     private long firstStamped = 1;
 
@@ -40,34 +41,34 @@ class RetainedHistoryTest {
     @Test
     void aClockThatIsAheadShortensNoHistory() {
         aheadSeconds = Duration.ofDays(30).toSeconds();
-        assertThat(history(300, 0).compactionUpTo(WINDOW)).hasValue(700);
+        assertThat(history(300, 0).compactionUpTo(WINDOW, false)).hasValue(700);
 
         lastRight = 910;
-        assertThat(history(300, 0).compactionUpTo(WINDOW)).hasValue(699);
-        assertThat(history(5000, 0).compactionUpTo(WINDOW)).isEmpty();
+        assertThat(history(300, 0).compactionUpTo(WINDOW, false)).hasValue(699);
+        assertThat(history(5000, 0).compactionUpTo(WINDOW, false)).isEmpty();
     }
 
     @Test
     void theTighterLimitWins() {
-        assertThat(history(300, 0).compactionUpTo(WINDOW)).hasValue(700);
-        assertThat(history(0, 100).compactionUpTo(WINDOW)).hasValue(900);
-        assertThat(history(300, 100).compactionUpTo(WINDOW)).hasValue(900);
-        assertThat(history(50, 100).compactionUpTo(WINDOW)).hasValue(950);
+        assertThat(history(300, 0).compactionUpTo(WINDOW, false)).hasValue(700);
+        assertThat(history(0, 100).compactionUpTo(WINDOW, false)).hasValue(900);
+        assertThat(history(300, 100).compactionUpTo(WINDOW, false)).hasValue(900);
+        assertThat(history(50, 100).compactionUpTo(WINDOW, false)).hasValue(950);
         assertThat(log).isEmpty();
     }
 
     @Test
     void theWindowOfTheOrdinaryApiIsAlwaysKept() {
-        assertThat(history(1, 1).compactionUpTo(WINDOW)).hasValue(WINDOW);
-        assertThat(history(1, 1).compactionUpTo(0)).isEmpty();
+        assertThat(history(1, 1).compactionUpTo(WINDOW, false)).hasValue(WINDOW);
+        assertThat(history(1, 1).compactionUpTo(0, false)).isEmpty();
     }
 
     @Test
     void revisionsWithoutATimeStayUntilALaterOneIsDue() {
         firstStamped = 500;
 
-        assertThat(history(600, 600).compactionUpTo(WINDOW)).isEmpty();
-        assertThat(history(400, 600).compactionUpTo(WINDOW)).hasValue(600);
+        assertThat(history(600, 600).compactionUpTo(WINDOW, false)).isEmpty();
+        assertThat(history(400, 600).compactionUpTo(WINDOW, false)).hasValue(600);
     }
 
     @Test
@@ -75,8 +76,8 @@ class RetainedHistoryTest {
         firstStamped = NEWEST + 1;
         RetainedHistory history = history(600, 600);
 
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(WINDOW);
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(WINDOW);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(WINDOW);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(WINDOW);
         assertThat(log).singleElement().asString().contains("--history-retention", "upgraded");
     }
 
@@ -85,7 +86,7 @@ class RetainedHistoryTest {
         members.add(new MemberStatus.Size(0, 0, 0));
         members.add(new MemberStatus.Size(0, 0, 800_000));
 
-        assertThat(history(5000, 0).compactionUpTo(WINDOW)).hasValue(800);
+        assertThat(history(5000, 0).compactionUpTo(WINDOW, false)).hasValue(800);
         assertThat(log).singleElement().asString().contains("quota");
     }
 
@@ -94,7 +95,7 @@ class RetainedHistoryTest {
         oldest = 800;
         members.add(new MemberStatus.Size(0, 80_000_000, 100_000_000));
 
-        assertThat(history(5000, 0).compactionUpTo(WINDOW)).hasValue(900);
+        assertThat(history(5000, 0).compactionUpTo(WINDOW, false)).hasValue(900);
     }
 
     @Test
@@ -103,8 +104,8 @@ class RetainedHistoryTest {
         members.addAll(List.of(FULL, FULL, EMPTY));
         RetainedHistory history = history(5000, 0);
 
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(WINDOW);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(WINDOW);
     }
 
     @Test
@@ -112,13 +113,13 @@ class RetainedHistoryTest {
         oldest = 800;
         RetainedHistory history = history(5000, 0);
         members.add(FULL);
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
         members.set(0, EMPTY);
-        assertThat(history.compactionUpTo(WINDOW)).isEmpty();
+        assertThat(history.compactionUpTo(WINDOW, false)).isEmpty();
 
         members.set(0, FULL);
 
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
     }
 
     @Test
@@ -127,21 +128,43 @@ class RetainedHistoryTest {
         members.addAll(List.of(FULL, EMPTY, EMPTY));
         RetainedHistory history = history(5000, 0);
 
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
+    }
+
+    @Test
+    void theOnlyMemberThatAnswersDropsTheHistoryOnlyWhileTheStoreRefusesWrites() {
+        oldest = 800;
+        members.add(FULL);
+        unreached = 2;
+        RetainedHistory history = history(5000, 0);
+
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, true)).hasValue(900);
+        assertThat(history.compactionUpTo(WINDOW, true)).hasValue(WINDOW);
+    }
+
+    @Test
+    void anAlarmDropsNoHistoryOfAStoreWithRoom() {
+        members.add(EMPTY);
+        RetainedHistory history = history(5000, 0);
+
+        assertThat(history.compactionUpTo(WINDOW, true)).isEmpty();
+        assertThat(history.compactionUpTo(WINDOW, true)).isEmpty();
     }
 
     @Test
     void aCompactionByAnotherProcessIsLoggedOnlyIfItCutsTheHistoryShort() {
         RetainedHistory history = history(300, 400);
-        assertThat(history.compactionUpTo(WINDOW)).hasValue(700);
+        assertThat(history.compactionUpTo(WINDOW, false)).hasValue(700);
 
         oldest = 710;
-        assertThat(history.compactionUpTo(WINDOW)).isEmpty();
+        assertThat(history.compactionUpTo(WINDOW, false)).isEmpty();
         assertThat(log).isEmpty();
 
         oldest = 980;
-        assertThat(history.compactionUpTo(WINDOW)).isEmpty();
+        assertThat(history.compactionUpTo(WINDOW, false)).isEmpty();
         assertThat(log).singleElement().asString().contains("another process compacts");
     }
 
@@ -153,7 +176,7 @@ class RetainedHistoryTest {
                         kilobytes == 0 ? OptionalLong.empty() : OptionalLong.of(kilobytes * 1000));
         return new RetainedHistory(
                 new SteadyHistory(),
-                () -> members,
+                () -> new RetainedHistory.Members(members.size() + unreached, members),
                 retention,
                 Duration.ZERO,
                 InstantSource.fixed(Instant.ofEpochSecond(NEWEST + aheadSeconds)),
