@@ -6,7 +6,6 @@ import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.MethodDescriptor;
 import io.leme.bench.gateway.KeyApplication;
-import io.leme.bench.keys.OperationTraining;
 import io.leme.common.cli.CommandLine;
 import io.leme.testbed.cluster.CallOutcome;
 import io.leme.testbed.http.ApiEndpoint;
@@ -41,16 +40,13 @@ import java.util.stream.IntStream;
 /// That member is a follower for half of the requests and the leader for the other half. Their
 /// number is fixed, so that a busy machine records as much as an idle one.
 ///
-/// @param application sends the load through the gateways; without it, the members get the load
-record StoreTraining(LoadCommands options, Optional<KeyApplication> application) {
+/// @param servers get the load: the members, or their gateways
+record StoreTraining(LoadCommands options, Target servers) {
     /// The most requests of one kind and role through gateways, where each costs several times as
     /// much. A method gets a profile after a few hundred calls.
     private static final int MOST_THROUGH_GATEWAYS = 400;
 
     private static final int IN_FLIGHT_THROUGH_GATEWAYS = 16;
-
-    /// The calls of each operation through each API, as follower and again as leader.
-    private static final int OPERATION_CYCLES = 120;
 
     /// The updates of one role. Most are lone, because much code runs once for each log entry.
     private static final List<Updates> UPDATES =
@@ -90,7 +86,7 @@ record StoreTraining(LoadCommands options, Optional<KeyApplication> application)
     static StoreTraining of(LoadCommands options) throws IOException, InterruptedException {
         CommandLine line = options.line();
         if (!line.isGiven("--gateways")) {
-            return new StoreTraining(options, Optional.empty());
+            return new StoreTraining(options, options.target());
         }
         var administrator = ApiEndpoint.read(Path.of(line.text("--kubeconfig")));
         var authority =
@@ -100,21 +96,18 @@ record StoreTraining(LoadCommands options, Optional<KeyApplication> application)
                                 new Target.Tls(
                                         tls.trustedCa(), Optional.empty(), Optional.empty()));
         var gateways = new Target(line.list("--gateways", URI::create), authority);
-        return new StoreTraining(
-                options, Optional.of(KeyApplication.create(administrator, gateways)));
+        return new StoreTraining(options, KeyApplication.create(administrator, gateways));
     }
 
-    int run() throws Exception {
-        Target servers = application.map(KeyApplication::gateways).orElseGet(options::target);
+    int run() throws InterruptedException {
         int count = options.line().number("--connections");
         try (var connections = Connections.open(servers, count, new Deadlines());
                 var members = Connections.open(options.target(), 1)) {
             for (int leader : List.of(0, 1)) {
                 makeLeader(leader);
                 load(connections);
-                heavyJobs(connections);
-                if (application.isPresent()) {
-                    OperationTraining.run(application.get(), OPERATION_CYCLES);
+                if (!callsGateways()) {
+                    heavyJobs(connections);
                 }
                 // A write to a key with compacted history takes other branches, which the profile
                 // has to include.
@@ -127,6 +120,10 @@ record StoreTraining(LoadCommands options, Optional<KeyApplication> application)
                     .forEachRemaining(_ -> {});
         }
         return 0;
+    }
+
+    private boolean callsGateways() {
+        return !servers.equals(options.target());
     }
 
     /// Asks the members in turn to hand over to the one at an endpoint. Only the leader accepts.
@@ -183,7 +180,7 @@ record StoreTraining(LoadCommands options, Optional<KeyApplication> application)
     }
 
     private void run(Load load, Pace pace, int count) throws InterruptedException {
-        if (application.isPresent()) {
+        if (callsGateways()) {
             int slots = Math.min(pace.maxInFlight(), IN_FLIGHT_THROUGH_GATEWAYS);
             FixedCountRun.Sender inTurn =
                     (_, i, done) -> load.start((int) (i % load.connectionCount()), i, done);

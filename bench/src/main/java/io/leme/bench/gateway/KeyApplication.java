@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /// An application that uses keys through etcd's client, with the token of a service account.
-///
-/// @param gateways with its login
-public record KeyApplication(Target gateways, String namespace, String token) {
+public final class KeyApplication {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final String BINDING =
             """
@@ -26,15 +24,16 @@ public record KeyApplication(Target gateways, String namespace, String token) {
              "subjects":[{"kind":"ServiceAccount","name":"default"}]}
             """;
 
+    private KeyApplication() {}
+
     /// Creates a namespace whose service account may use its keys, and logs in as that account.
     ///
-    /// @return the application, once each gateway accepts it
-    public static KeyApplication create(ApiEndpoint administrator, Target gateways)
+    /// @return the gateways with the account's token, once each of them accepts it
+    public static Target create(ApiEndpoint administrator, Target gateways)
             throws IOException, InterruptedException {
         String password;
-        BenchNamespace namespace;
         try (ApiCaller caller = administrator.connect()) {
-            namespace = BenchNamespace.create(caller);
+            BenchNamespace namespace = BenchNamespace.create(caller);
             String bindings = namespace.path("rbac.authorization.k8s.io/v1", "rolebindings");
             caller.call(OutgoingRequest.post(bindings, BINDING), 201);
             var request =
@@ -56,7 +55,7 @@ public record KeyApplication(Target gateways, String namespace, String token) {
                 }
             }
         }
-        return new KeyApplication(application, namespace.name(), password);
+        return application;
     }
 
     /// A gateway refuses until it has seen the binding.

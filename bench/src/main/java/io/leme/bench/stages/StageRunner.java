@@ -57,9 +57,11 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
                         .jvmArgsPrepend(heapOptions(stage))
                         .jvmArgsAppend("-Djava.io.tmpdir=" + data)
                         .addProfiler(GCProfiler.class)
-                        .addProfiler(ProcessorProfiler.class)
                         .shouldFailOnError(true)
                         .output(log.toString());
+        if (stage.isPartOfKeyPut()) {
+            options.addProfiler(ProcessorProfiler.class);
+        }
         try {
             RunResult run = new Runner(options.build()).runSingle();
             Statistics time =

@@ -83,9 +83,7 @@ class GatewayRunTest {
         var tls = new Target.Tls(authority, Optional.empty(), Optional.empty());
         var gateway = new Target(List.of(administrator.url()), Optional.of(tls));
         var keys = new KeyGenerator("key-", 3, 10);
-        try (var connections =
-                        Connections.open(
-                                KeyApplication.create(administrator, gateway).gateways(), 1);
+        try (var connections = Connections.open(KeyApplication.create(administrator, gateway), 1);
                 var watchers = WatchStreams.withPreviousValues(connections, keys, 1)) {
             Loads.putAll(connections, keys);
             watchers.take(keys.count());
