@@ -138,8 +138,8 @@ public class KeyBenchmark extends Microbenchmark {
         }
 
         @Override
-        public void respond(byte[] frame) {
-            response.complete(frame);
+        public void respond(List<byte[]> pieces) {
+            response.complete(pieces.getFirst());
         }
 
         @Override

@@ -15,6 +15,7 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.leme.store.error.StoreError;
 import io.leme.store.rpc.call.SpaceHeader;
 import io.leme.wire.auth.Permission;
 import io.leme.wire.lock.LockGrpc;
@@ -40,6 +41,7 @@ import io.leme.wire.rpc.TxnRequest;
 import io.leme.wire.space.Amounts;
 import io.leme.wire.space.RecordedGrant;
 import io.leme.wire.space.Space;
+import io.leme.wire.space.SpaceRange;
 import io.leme.wire.space.SpaceUsage;
 import io.leme.wire.space.SpacesGrpc;
 import java.nio.file.Path;
@@ -102,6 +104,30 @@ class SpacesPortTest {
                                 .build());
         assertThat(store.get("/metrics"))
                 .contains("leme_store_storage_format " + (format == 8 ? 8 : 3));
+    }
+
+    @Test
+    void aRelayedRangeIsOnlyForTheKeysOfASpaceInProcess() throws Exception {
+        start();
+        put(plain, "a/k/b", "");
+        Channel inProcess = store.inProcessChannel("gateway");
+        var relayed =
+                RangeRequest.newBuilder()
+                        .setKey(text("a/k/"))
+                        .setRangeEnd(text("b"))
+                        .mergeFrom(SpaceRange.newBuilder().setRelayed(true).build().toByteArray())
+                        .build();
+
+        for (Channel each : List.of(inProcess, inSpace(inProcess, "a/", 1, 0))) {
+            assertThatThrownBy(() -> KVGrpc.newBlockingStub(each).range(relayed))
+                    .hasMessageEndingWith(StoreError.INVALID_SPACE.text());
+        }
+        assertThat(
+                        KVGrpc.newBlockingStub(inSpace(plain, "a/", 1, 0))
+                                .range(relayed)
+                                .getKvs(0)
+                                .getKey())
+                .isEqualTo(text("a/k/b"));
     }
 
     @Test

@@ -35,8 +35,8 @@ public interface LoopCalls {
         /// Whether the client's deadline has passed.
         boolean isLate();
 
-        /// @param response one whole message with its prefix
-        void respond(byte[] response);
+        /// @param pieces of one whole message with its prefix
+        void respond(List<byte[]> pieces);
 
         /// @param fields of a response without a message, with its status
         void refuse(List<HttpField> fields);

@@ -23,7 +23,9 @@ import io.leme.wire.rpc.LeaseGrantRequest;
 import io.leme.wire.rpc.LeaseRevokeRequest;
 import io.leme.wire.rpc.PutRequest;
 import io.leme.wire.rpc.RangeRequest;
+import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.TxnRequest;
+import io.leme.wire.space.SpaceRange;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -186,6 +188,72 @@ class KnownCallersOfKeysTest {
         }
         alice.onLoop(() -> alice.kv().range(get("a")));
         alice.onLoop(() -> alice.kv().put(put("a", "x".repeat(60_000)).build()));
+    }
+
+    /// The first gateway has no member in its process, and so translates each key itself.
+    @Test
+    void aListThatTheMemberEncodesEqualsOneThatTheGatewayTranslates() throws Exception {
+        KnownCaller alice = alice("leme:keys");
+        var translating =
+                KVGrpc.newBlockingStub(
+                        cluster.channel(
+                                cluster.first(),
+                                "token",
+                                "root-token",
+                                "leme-namespace",
+                                namespace));
+        long lease =
+                alice.leases()
+                        .leaseGrant(LeaseGrantRequest.newBuilder().setTTL(3600).build())
+                        .getID();
+        long past =
+                alice.kv().put(put("a", "past").setLease(lease).build()).getHeader().getRevision();
+        for (int i = 0; i < 40; i++) {
+            alice.kv().put(put("b/" + i, "x".repeat(i * i * 20)).setLease(i % 2 * lease).build());
+        }
+        RangeRequest all = Operations.prefix(ByteString.EMPTY).build();
+
+        for (RangeRequest.Builder each :
+                List.of(
+                        all.toBuilder(),
+                        all.toBuilder().setLimit(7),
+                        all.toBuilder().setKeysOnly(true),
+                        all.toBuilder().setCountOnly(true),
+                        all.toBuilder().setRevision(past).setSerializable(true),
+                        all.toBuilder().setMinModRevision(past + 5),
+                        all.toBuilder()
+                                .setSortTarget(RangeRequest.SortTarget.VALUE)
+                                .setSortOrder(RangeRequest.SortOrder.DESCEND),
+                        Operations.prefix(bytes("none/")),
+                        get("b").toBuilder().setRangeEnd(bytes("a")))) {
+            RangeResponse expected = translating.range(each.build());
+            alice.onLoop(() -> {
+                RangeResponse encoded = alice.kv().range(each.build());
+                assertThat(encoded.toBuilder().clearHeader().build())
+                        .isEqualTo(expected.toBuilder().clearHeader().build());
+                assertThat(encoded.getHeader().getClusterId())
+                        .isEqualTo(expected.getHeader().getClusterId());
+                assertThat(encoded.getHeader().getRaftTerm()).isOne();
+                assertThat(encoded.getHeader().getRevision()).isGreaterThanOrEqualTo(past + 40);
+            });
+        }
+        assertThat(alice.kv().range(all).getKvs(0).getLease()).isEqualTo(lease);
+        assertThatThrownBy(
+                        () -> alice.kv().range(all.toBuilder().setRevision(Long.MAX_VALUE).build()))
+                .hasMessageEndingWith("future revision");
+    }
+
+    @Test
+    void aTenantThatAsksForAnEncodedListGetsAnOrdinaryOne() throws Exception {
+        KnownCaller alice = alice("leme:keys");
+        alice.kv().put(put("a", "1").build());
+        var relayed =
+                Operations.prefix(ByteString.EMPTY)
+                        .mergeFrom(SpaceRange.newBuilder().setRelayed(true).build().toByteArray());
+
+        assertThat(alice.kv().rangeStream(relayed.build()).next().getRangeResponse().getKvsList())
+                .map(KeyValue::getKey)
+                .containsExactly(bytes("a"));
     }
 
     @Test

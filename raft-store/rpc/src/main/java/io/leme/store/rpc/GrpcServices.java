@@ -191,7 +191,8 @@ final class GrpcServices {
                         eventLoopReads,
                         current,
                         responseMemoryFull,
-                        CallOrigin::currentRequester);
+                        CallOrigin::currentRequester,
+                        services.watches()::space);
         HistoryService history =
                 new HistoryService(
                         services.history(),

@@ -15,7 +15,7 @@ public final class EncodedEvent {
 
     private final Event event;
     private final Bytes storedKey;
-    private @Nullable WatchedSpace space;
+    private @Nullable TenantSpace space;
     private @Nullable EncodedEvent inSpace;
     private @Nullable EventField plain;
     private @Nullable EventField withPrevious;
@@ -31,7 +31,7 @@ public final class EncodedEvent {
 
     /// The event as the watchers of a selection see it.
     EncodedEvent seenBy(EventSelection selection) {
-        WatchedSpace wanted = selection.space();
+        TenantSpace wanted = selection.space();
         if (wanted == null) {
             return this;
         }

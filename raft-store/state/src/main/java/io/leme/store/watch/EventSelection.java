@@ -13,7 +13,7 @@ public record EventSelection(
         boolean withoutPuts,
         boolean withoutDeletes,
         boolean withPrevious,
-        @Nullable WatchedSpace space) {
+        @Nullable TenantSpace space) {
     public EventSelection(
             KeyInterval range, boolean withoutPuts, boolean withoutDeletes, boolean withPrevious) {
         this(range, withoutPuts, withoutDeletes, withPrevious, null);

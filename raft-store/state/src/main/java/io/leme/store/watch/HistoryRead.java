@@ -116,7 +116,7 @@ final class HistoryRead {
         storeRevision = view.revision();
         next = storeRevision + 1;
         for (Share share : all.values()) {
-            WatchedSpace space = share.request.selection.space();
+            TenantSpace space = share.request.selection.space();
             if (space != null) {
                 space.readOffset(view);
             }

@@ -95,8 +95,8 @@ public final class WatchHub implements AutoCloseable {
         eventLoop.start();
     }
 
-    public WatchedSpace space(Bytes prefix) {
-        return new WatchedSpace(prefix, views);
+    public TenantSpace space(Bytes prefix) {
+        return new TenantSpace(prefix, views);
     }
 
     public HubWatchStream open(WatchSink sink) {

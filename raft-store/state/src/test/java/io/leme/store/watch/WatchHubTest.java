@@ -30,7 +30,7 @@ class WatchHubTest {
     @Test
     void aSpaceCoversOnlyTheKeysOfItsApplications() {
         try (HubUnderTest under = new HubUnderTest()) {
-            WatchedSpace space = under.hub.space(Bytes.utf8("s/"));
+            TenantSpace space = under.hub.space(Bytes.utf8("s/"));
 
             assertThat(space.covers(KeyInterval.ofPrefix(Bytes.utf8("s/k/")))).isTrue();
             assertThat(space.covers(KeyInterval.single(Bytes.utf8("s/k/a")))).isTrue();

@@ -18,6 +18,7 @@ import io.leme.client.kv.Author;
 import io.leme.common.direct.DirectCalls;
 import io.leme.wire.space.Space;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -82,17 +83,36 @@ public final class WireCalls {
         return send(method, request, CallKind.WRITE, author, waits);
     }
 
+    /// Like [#read], but the marshaller of the method parses the response while the member sends
+    /// it, on the member's thread.
+    ///
+    /// @return empty unless that member runs in this process
+    public <Q, R> Optional<CompletableFuture<R>> readDirectly(
+            MethodDescriptor<Q, R> method, Q request) {
+        return Optional.ofNullable(sendDirectly(method, request, CallKind.READ, Author.NONE));
+    }
+
     private <Q, R> CompletableFuture<R> send(
             MethodDescriptor<Q, R> method, Q request, CallKind kind, Author author, boolean waits) {
-        EndpointChannel member = waits ? null : local;
+        CompletableFuture<R> direct = waits ? null : sendDirectly(method, request, kind, author);
+        return direct != null
+                ? direct
+                : calls.relay(method, request, kind, with(author, headers), waits);
+    }
+
+    private static Metadata with(Author author, Metadata others) {
+        return author.equals(Author.NONE) ? others : AuthorHeader.with(author, others);
+    }
+
+    private <Q, R> @Nullable CompletableFuture<R> sendDirectly(
+            MethodDescriptor<Q, R> method, Q request, CallKind kind, Author author) {
+        EndpointChannel member = local;
         DirectCalls direct =
                 member == null ? null : DirectCalls.SERVERS.get(member.endpoint().host());
-        Metadata own = direct == null ? headers : directHeaders;
-        Metadata all = author.equals(Author.NONE) ? own : AuthorHeader.with(author, own);
         if (member == null || direct == null) {
-            return calls.relay(method, request, kind, all, waits);
+            return null;
         }
-        CompletableFuture<R> call = direct.call(method, request, all);
+        CompletableFuture<R> call = direct.call(method, request, with(author, directHeaders));
         CompletableFuture<R> result =
                 call.exceptionallyCompose(failure -> {
                     Status status = Status.fromThrowable(failure);

@@ -112,16 +112,17 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
     }
 
     @Override
-    public void respond(byte[] response) {
-        if (response.length > ArmeriaService.SMALL_RESPONSE_BYTES) {
+    public void respond(List<byte[]> pieces) {
+        ByteBuf response = Unpooled.wrappedBuffer(pieces.toArray(byte[][]::new));
+        if (response.readableBytes() > ArmeriaService.SMALL_RESPONSE_BYTES) {
             synchronized (this) {
                 if (memory != null) {
-                    memory.settle(response.length);
+                    memory.settle(response.readableBytes());
                     memory.awaitClient();
                 }
             }
         }
-        router.unary().respond(this, Unpooled.wrappedBuffer(response));
+        router.unary().respond(this, response);
     }
 
     @Override

@@ -92,7 +92,9 @@ record GrpcMethod(
                     return new LoopRequest(
                             List.of(right),
                             message.length,
-                            (keys, sender) -> body.start(request, keys, sender));
+                            (keys, sender) ->
+                                    body.start(request, keys, sender)
+                                            .thenApply(GrpcFrames::pieces));
                 });
     }
 }

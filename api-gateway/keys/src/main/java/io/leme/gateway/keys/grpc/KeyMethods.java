@@ -18,6 +18,7 @@ import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.NamespaceLeases;
 import io.leme.gateway.keys.space.OpenCall;
+import io.leme.gateway.keys.store.EncodedRange;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.history.LocateRequest;
@@ -55,7 +56,9 @@ record KeyMethods(GatewayHeaders headers) {
     private static final int RENEWALS = 128;
 
     void addTo(Map<String, GrpcMethod> all) {
-        all.put(KV + "Range", operation(RangeRequest.parser(), LIST, Operations::of, this::range));
+        all.put(
+                KV + "Range",
+                operation(RangeRequest.parser(), LIST, Operations::of, this::range, true));
         all.put(
                 KV + "RangeStream",
                 operation(RangeRequest.parser(), LIST, Operations::of, this::rangeStream));
@@ -97,6 +100,11 @@ record KeyMethods(GatewayHeaders headers) {
 
     private RangeResponse range(ResponseOp response, ResponseHeader header) {
         return response.getResponseRange().toBuilder().setHeader(header).build();
+    }
+
+    private List<byte[]> listed(EncodedRange range) {
+        var head = RangeResponse.newBuilder().setHeader(headers.at(range.revision()));
+        return GrpcFrames.pieces(head.build(), range.pieces());
     }
 
     /// The whole answer is one piece.
@@ -171,6 +179,15 @@ record KeyMethods(GatewayHeaders headers) {
             KeyRight usual,
             Function<T, RequestOp> convert,
             BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
+        return operation(parser, usual, convert, response, false);
+    }
+
+    private <T extends GeneratedMessage> GrpcMethod operation(
+            Parser<T> parser,
+            KeyRight usual,
+            Function<T, RequestOp> convert,
+            BiFunction<ResponseOp, ResponseHeader, MessageLite> response,
+            boolean passesListsOn) {
         Function<NamespaceKeys.Result, MessageLite> answer =
                 result -> response.apply(result.response(), headers.at(result.revision()));
         return new GrpcMethod(
@@ -190,7 +207,14 @@ record KeyMethods(GatewayHeaders headers) {
                     return new LoopRequest(
                             KeyRight.of(operation),
                             bytes,
-                            (keys, sender) -> keys.start(operation, sender).thenApply(answer));
+                            (keys, sender) ->
+                                    passesListsOn
+                                                    && Operations.isList(operation)
+                                                    && sender.isDirect()
+                                            ? keys.list(operation.getRequestRange(), sender)
+                                                    .thenApply(this::listed)
+                                            : keys.start(operation, sender)
+                                                    .thenApply(answer.andThen(GrpcFrames::pieces)));
                 });
     }
 }

@@ -1,9 +1,8 @@
 package io.leme.gateway.keys.grpc;
 
-import com.google.protobuf.MessageLite;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
-import io.leme.gateway.keys.store.Sender;
+import io.leme.gateway.keys.store.KeyCalls;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -12,7 +11,8 @@ import java.util.function.BiFunction;
 ///
 /// @param rights all that it needs; the first gives it its seat and its metrics
 /// @param bytes the memory that its message takes
+/// @param action gives the pieces of the response, with its prefix
 record LoopRequest(
         List<KeyRight> rights,
         long bytes,
-        BiFunction<NamespaceKeys, Sender, CompletableFuture<MessageLite>> action) {}
+        BiFunction<NamespaceKeys, KeyCalls.Immediate, CompletableFuture<List<byte[]>>> action) {}

@@ -1,6 +1,5 @@
 package io.leme.gateway.keys.grpc;
 
-import com.google.protobuf.MessageLite;
 import io.leme.client.error.ErrorCode;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
@@ -16,6 +15,7 @@ import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -106,7 +106,7 @@ final class LoopWork implements LoopCalls.Work {
                                         AuditIdFilter.random(),
                                         permit.impersonator().map(User::name).orElse("")),
                         bytes -> call.tryCharge(user, bytes));
-        CompletableFuture<MessageLite> response;
+        CompletableFuture<List<byte[]>> response;
         try {
             response = request.action().apply(keys, sender);
         } catch (StoreException | ApiException beforeTheStore) {
@@ -114,15 +114,14 @@ final class LoopWork implements LoopCalls.Work {
             return;
         }
         var _ =
-                response.thenApply(GrpcFrames::framed)
-                        .whenComplete((frame, failure) -> {
-                            if (failure == null) {
-                                Objects.requireNonNull(admission).end(Reply.OK);
-                                call.respond(frame);
-                            } else {
-                                failed(KeyErrors.cause(failure), call);
-                            }
-                        });
+                response.whenComplete((pieces, failure) -> {
+                    if (failure == null) {
+                        Objects.requireNonNull(admission).end(Reply.OK);
+                        call.respond(pieces);
+                    } else {
+                        failed(KeyErrors.cause(failure), call);
+                    }
+                });
     }
 
     private void failed(Throwable failure, LoopCalls.Call call) {

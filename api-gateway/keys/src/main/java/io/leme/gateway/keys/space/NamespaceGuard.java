@@ -6,6 +6,8 @@ import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.ErrorReason;
 import io.leme.client.error.StoreException;
 import io.leme.client.kv.Author;
+import io.leme.gateway.keys.store.EncodedRange;
+import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.gateway.keys.store.Sender;
@@ -199,9 +201,11 @@ final class NamespaceGuard {
         Compare unchanged = unchanged(Operations.any(operation, RequestOp::hasRequestPut), sender);
         // The store limits what a transaction may read, and a nested one would pass the log. So the
         // guard follows these reads.
-        if (isList(operation) || (operation.hasRequestTxn() && !Operations.isWrite(operation))) {
+        if (Operations.isList(operation)
+                || (operation.hasRequestTxn() && !Operations.isWrite(operation))) {
             return unguarded(operation, sender)
-                    .thenCompose(read -> confirm(unchanged, read, true, sender));
+                    .thenCompose(read ->
+                            confirm(unchanged, read.revision(), true, sender).thenApply(_ -> read));
         }
         var guard = TxnRequest.newBuilder().addCompare(unchanged).addAllCompare(conditions);
         return guarded(guard.addSuccess(operation).build(), operation, sender)
@@ -224,9 +228,11 @@ final class NamespaceGuard {
                 });
     }
 
-    private static boolean isList(RequestOp operation) {
-        RangeRequest range = operation.getRequestRange();
-        return !range.getRangeEnd().isEmpty() && range.getLimit() != 1;
+    CompletableFuture<EncodedRange> list(RangeRequest range, KeyCalls.Immediate sender) {
+        Compare unchanged = unchanged(false, sender);
+        return sender.list(range)
+                .thenCompose(read ->
+                        confirm(unchanged, read.revision(), true, sender).thenApply(_ -> read));
     }
 
     private CompletableFuture<TxnResponse> guarded(
@@ -257,8 +263,8 @@ final class NamespaceGuard {
 
     /// Checks the namespace at the revision of a read, or later. That takes no round of the quorum
     /// while the same member answers.
-    private static CompletableFuture<Done> confirm(
-            Compare unchanged, Done read, boolean local, Sender sender) {
+    private static CompletableFuture<Long> confirm(
+            Compare unchanged, long revision, boolean local, Sender sender) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(unchanged.getKey())
@@ -266,13 +272,13 @@ final class NamespaceGuard {
                         .setSerializable(local);
         return sender.read(KVGrpc.getRangeMethod(), request.build())
                 .thenCompose(found -> {
-                    if (local && found.getHeader().getRevision() < read.revision()) {
-                        return confirm(unchanged, read, false, sender);
+                    if (local && found.getHeader().getRevision() < revision) {
+                        return confirm(unchanged, revision, false, sender);
                     }
                     return found.getKvsCount() > 0
                                     && found.getKvs(0).getModRevision()
                                             == unchanged.getModRevision()
-                            ? CompletableFuture.completedFuture(read)
+                            ? CompletableFuture.completedFuture(revision)
                             : unmet();
                 });
     }

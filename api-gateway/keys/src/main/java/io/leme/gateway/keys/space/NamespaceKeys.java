@@ -2,6 +2,7 @@ package io.leme.gateway.keys.space;
 
 import io.leme.client.error.ErrorReason;
 import io.leme.client.kv.Author;
+import io.leme.gateway.keys.store.EncodedRange;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.KeyTranslation;
@@ -76,6 +77,14 @@ public final class NamespaceKeys {
             throw KeyErrors.needsThread();
         }
         return operations.start(operation, sender);
+    }
+
+    /// Like [#start] for a range, whose response is not parsed.
+    public CompletableFuture<EncodedRange> list(RangeRequest range, KeyCalls.Immediate sender) {
+        if (!isRecent(range.getRevision())) {
+            throw KeyErrors.needsThread();
+        }
+        return guard.list(translation.stored(range), sender);
     }
 
     /// See [KeyCalls#immediate].

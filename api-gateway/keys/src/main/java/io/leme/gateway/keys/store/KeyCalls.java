@@ -319,6 +319,21 @@ public final class KeyCalls {
             return send(() -> calls.get().write(method, request, author.get(), false));
         }
 
+        /// Whether [#list] can be used.
+        public boolean isDirect() {
+            return calls.get().isDirect();
+        }
+
+        /// Reads keys of the namespace from the member in this process.
+        public CompletableFuture<EncodedRange> list(RangeRequest stored) {
+            var method = EncodedRange.method(room::test, this::cancel);
+            return send(() ->
+                            calls.get()
+                                    .readDirectly(method, EncodedRange.request(stored))
+                                    .orElseThrow(KeyErrors::needsThread))
+                    .thenApply(response -> response.orElseThrow(KeyErrors::needsThread));
+        }
+
         private <R> CompletableFuture<R> send(Supplier<CompletableFuture<R>> call) {
             if (cancelled) {
                 return CompletableFuture.failedFuture(KeyErrors.cancelled());

@@ -29,14 +29,7 @@ public record KeyTranslation(SpaceLayout layout, LeaseIds leases) {
     /// @param attachable gives the stored ID for a local one that a put names
     public RequestOp stored(RequestOp local, LongUnaryOperator attachable) {
         return switch (local.getRequestCase()) {
-            case REQUEST_RANGE -> {
-                RangeRequest range = local.getRequestRange();
-                yield Operations.of(
-                        range.toBuilder()
-                                .setKey(layout.stored(range.getKey()))
-                                .setRangeEnd(layout.storedEnd(range.getRangeEnd()))
-                                .build());
-            }
+            case REQUEST_RANGE -> Operations.of(stored(local.getRequestRange()));
             case REQUEST_PUT -> {
                 PutRequest put = local.getRequestPut();
                 yield Operations.of(
@@ -67,6 +60,13 @@ public record KeyTranslation(SpaceLayout layout, LeaseIds leases) {
             // The store refuses it, as etcd does.
             case REQUEST_NOT_SET -> RequestOp.getDefaultInstance();
         };
+    }
+
+    public RangeRequest stored(RangeRequest local) {
+        return local.toBuilder()
+                .setKey(layout.stored(local.getKey()))
+                .setRangeEnd(layout.storedEnd(local.getRangeEnd()))
+                .build();
     }
 
     private Compare stored(Compare local) {

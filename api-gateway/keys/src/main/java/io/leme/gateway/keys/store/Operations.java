@@ -108,6 +108,11 @@ public final class Operations {
         }
     }
 
+    public static boolean isList(RequestOp operation) {
+        RangeRequest range = operation.getRequestRange();
+        return !range.getRangeEnd().isEmpty() && range.getLimit() != 1;
+    }
+
     public static boolean isWrite(RequestOp operation) {
         return any(operation, each -> each.hasRequestPut() || each.hasRequestDeleteRange());
     }

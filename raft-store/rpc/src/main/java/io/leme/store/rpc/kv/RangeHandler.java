@@ -34,10 +34,12 @@ import io.leme.store.rpc.telemetry.CurrentStages;
 import io.leme.store.service.Caller;
 import io.leme.store.service.CallerAuthenticator;
 import io.leme.store.service.KeyValueOperations;
+import io.leme.store.watch.TenantSpace;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.ResponseHeader;
+import io.leme.wire.space.SpaceRange;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -65,6 +67,7 @@ public final class RangeHandler {
     private final BooleanSupplier responseMemoryFull;
 
     private final Requester.Source requesters;
+    private final Function<Bytes, TenantSpace> tenantSpaces;
     private final ChunkPool chunks = ChunkPool.sizedForHeap();
     private final BytePool heapRanges = new BytePool(StoreBudget.ofHeap().rangeBytes());
 
@@ -80,8 +83,10 @@ public final class RangeHandler {
             EventLoopReads eventLoopReads,
             CurrentStages current,
             BooleanSupplier responseMemoryFull,
-            Requester.Source requesters) {
+            Requester.Source requesters,
+            Function<Bytes, TenantSpace> tenantSpaces) {
         this.requesters = requesters;
+        this.tenantSpaces = tenantSpaces;
         this.checks = checks;
         this.keyValues = keyValues;
         this.callers = callers;
@@ -118,13 +123,17 @@ public final class RangeHandler {
         }
         Range range = RequestConverter.range(request);
         BooleanSupplier full = ConnectionShare.responsesFull(responseMemoryFull);
-        if (isReadWhileSent(request) && !LoopbackServer.isCurrentCallInProcess()) {
+        boolean inProcess = LoopbackServer.isCurrentCallInProcess();
+        if (inProcess && request.getUnknownFields().hasField(SpaceRange.RELAYED_FIELD_NUMBER)) {
+            Responder.end(
+                    relay(range, request.getSerializable(), caller, observer), observer, current);
+        } else if (isReadWhileSent(request) && !inProcess) {
             Responder.end(
                     keyValues.range(
                             range,
                             request.getSerializable(),
                             caller,
-                            view -> sendWhileReading(view, range, full, observer)),
+                            view -> sendWhileReading(view, sink -> sink, range, full, observer)),
                     observer,
                     current);
         } else if (isReadWhileSent(request)) {
@@ -206,16 +215,45 @@ public final class RangeHandler {
         return sink -> new MeteredKeys(sink, claim, heapRanges.limitBytes());
     }
 
+    /// Sends keys of the call's space as its tenant sees them. The gateway charges them to its own
+    /// memory as it gets them, and cancels the call if that is full.
+    private CompletableFuture<?> relay(
+            Range range,
+            boolean serializable,
+            Caller caller,
+            StreamObserver<InputStream> observer) {
+        LimitedSpace named = requesters.current("").space();
+        TenantSpace space = named == null ? null : tenantSpaces.apply(named.prefix());
+        if (space == null || !space.covers(range.range())) {
+            return CompletableFuture.failedFuture(
+                    new StoreErrorException(StoreError.INVALID_SPACE));
+        }
+        return keyValues.range(
+                range,
+                serializable,
+                caller,
+                view ->
+                        sendWhileReading(
+                                view,
+                                sink -> space.local(view, sink),
+                                range,
+                                () -> false,
+                                observer));
+    }
+
     /// Sends the response while it is read.
     private ReadView sendWhileReading(
             ReadView view,
+            UnaryOperator<KeySink> translation,
             Range range,
             BooleanSupplier full,
             StreamObserver<InputStream> observer) {
         view.requireReadable(range.revision());
         LazyRangeResponse response =
                 new LazyRangeResponse(
-                        headers.at(view.revision()), sink -> view.range(range, sink), full);
+                        headers.at(view.revision()),
+                        sink -> view.range(range, translation.apply(sink)),
+                        full);
         observer.onNext(response);
         response.requireWhole();
         return view;

@@ -7,8 +7,8 @@ import io.leme.store.error.StoreErrorException;
 import io.leme.store.rpc.call.SpaceHeader;
 import io.leme.store.rpc.convert.RequestConverter;
 import io.leme.store.watch.EventSelection;
+import io.leme.store.watch.TenantSpace;
 import io.leme.store.watch.WatchHub;
-import io.leme.store.watch.WatchedSpace;
 import io.leme.store.watch.WatcherSpec;
 import io.leme.wire.rpc.ResponseHeader;
 import io.leme.wire.rpc.WatchCreateRequest;
@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /// The key space of a watch stream whose responses a gateway passes on to a tenant.
-record RelayedSpace(WatchedSpace space, SpaceStream stream) {
+record RelayedSpace(TenantSpace space, SpaceStream stream) {
     private static final Metadata.Key<String> CONFIRMATION =
             Metadata.Key.of("leme-space", Metadata.ASCII_STRING_MARSHALLER);
 

@@ -7,13 +7,14 @@ import io.leme.store.command.VersionedKeyValue;
 import io.leme.store.mvcc.ReadView;
 import io.leme.store.mvcc.ReadViewSource;
 import io.leme.store.mvcc.revision.Event;
+import io.leme.store.mvcc.revision.KeySink;
 import java.util.Arrays;
 
-/// A key space as its watchers see it: keys without its prefix, and lease IDs without its offset.
+/// A key space as its tenant sees it: keys without its prefix, and lease IDs without its offset.
 /// Spaces with the same prefix are equal, so that their watchers share encoded events.
 ///
 /// Threads: any.
-public final class WatchedSpace {
+public final class TenantSpace {
     private final ReadViewSource views;
     private final KeyInterval keys;
     private final Bytes offsetKey;
@@ -24,7 +25,7 @@ public final class WatchedSpace {
     /// @param value negative if there is none
     private record Offset(long value, long readAt) {}
 
-    WatchedSpace(Bytes prefix, ReadViewSource views) {
+    TenantSpace(Bytes prefix, ReadViewSource views) {
         this.views = views;
         this.keys = KeyInterval.ofPrefix(Bytes.utf8(prefix.toUtf8() + "k/"));
         this.offsetKey = Bytes.utf8(prefix.toUtf8() + "offset");
@@ -45,10 +46,27 @@ public final class WatchedSpace {
                 stored.previous().map(kv -> local(kv, revision)));
     }
 
+    /// Passes the keys of a range of `view` on to `sink` as the tenant sees them.
+    public KeySink local(ReadView view, KeySink sink) {
+        readOffset(view);
+        return (key, value, create, mod, version, lease) ->
+                sink.take(
+                        local(key),
+                        value,
+                        create,
+                        mod,
+                        version,
+                        lease == 0 ? 0 : localLease(lease, view.revision()));
+    }
+
+    private Bytes local(Bytes stored) {
+        byte[] key = stored.unsafeArray();
+        return Bytes.wrap(Arrays.copyOfRange(key, keys.from().length(), key.length));
+    }
+
     private VersionedKeyValue local(VersionedKeyValue kv, long revision) {
-        byte[] key = kv.key().unsafeArray();
         return new VersionedKeyValue(
-                Bytes.wrap(Arrays.copyOfRange(key, keys.from().length(), key.length)),
+                local(kv.key()),
                 kv.value(),
                 kv.createRevision(),
                 kv.modRevision(),
@@ -73,7 +91,7 @@ public final class WatchedSpace {
         if (offset.readAt < view.revision()) {
             keep(
                     new Offset(
-                            view.value(offsetKey).map(WatchedSpace::parse).orElse(-1L),
+                            view.value(offsetKey).map(TenantSpace::parse).orElse(-1L),
                             view.revision()));
         }
     }
@@ -94,7 +112,7 @@ public final class WatchedSpace {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof WatchedSpace space && offsetKey.equals(space.offsetKey);
+        return other instanceof TenantSpace space && offsetKey.equals(space.offsetKey);
     }
 
     @Override

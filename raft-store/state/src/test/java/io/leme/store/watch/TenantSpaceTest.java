@@ -12,13 +12,13 @@ import java.util.Optional;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
 
-class WatchedSpaceTest {
+class TenantSpaceTest {
     private static final long REVISION = 9;
 
     /// What the next reads of the offset find.
     private final Queue<Optional<Bytes>> reads = new ArrayDeque<>();
 
-    private final WatchedSpace space = new WatchedSpace(Bytes.utf8("s/"), this::view);
+    private final TenantSpace space = new TenantSpace(Bytes.utf8("s/"), this::view);
 
     @Test
     void theOffsetIsReadOnceForAllEarlierEvents() {
