@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -33,15 +34,17 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.slf4j.LoggerFactory;
 
 /// Measures the work of three members for one put of a key, from the call of a gateway in their
-/// process to its answer. They share this JVM, sync their logs, and use TLS among them. Their
-/// caches hold all keys.
+/// process to its answer. They share this JVM, sync their logs, and use TLS among them. There are
+/// as many keys as in `leme bench compare`.
 public class ReplicatedPutBenchmark extends Microbenchmark {
     private static final int MEMBERS = 3;
     private static final int IN_FLIGHT = 256;
-    private static final int KEYS = 10_000;
+    private static final int KEYS = 100_000;
     private static final long UNLIMITED = 1L << 40;
-    private static final SpaceLayout LAYOUT = new SpaceLayout("/kv/registry/", "bench");
-    private static final Author AUTHOR = new Author("bench", "jmh", "update", "1", "");
+    private static final SpaceLayout LAYOUT =
+            new SpaceLayout("/kv/registry/", new UUID(3, 4).toString());
+    private static final Author AUTHOR =
+            new Author("bench", "jmh", "update", new UUID(1, 2).toString(), "");
 
     @Param({"256", "3000"})
     private int valueBytes = 256;
