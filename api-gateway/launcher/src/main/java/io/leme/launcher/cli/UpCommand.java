@@ -131,6 +131,9 @@ public record UpCommand(
             Optional<JoinCredentials> join = serveAny(gateway, settings, store, progress, closer);
             ArchivedManifest.publish(settings, records, closer);
             generated.publish(endpoints);
+            if (!peers.isEmpty()) {
+                routes.report();
+            }
             out.print(UpBanner.text(settings, endpoints, gateway, join, progress.elapsed()));
             out.flush();
             systemd.ready("serving at " + endpoints.gateway());

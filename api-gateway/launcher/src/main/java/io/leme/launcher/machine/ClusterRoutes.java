@@ -296,6 +296,12 @@ public final class ClusterRoutes implements AutoCloseable {
         return new Admissions(context, local());
     }
 
+    /// Reports this machine to the others without waiting for its first round, because they change
+    /// no settings until it has done so once.
+    public void report() {
+        local.ifPresent(LocalMachine::report);
+    }
+
     private synchronized LocalMachine local() throws IOException {
         if (local.isEmpty()) {
             local = Optional.of(closer.add(new LocalMachine(context, shared)));

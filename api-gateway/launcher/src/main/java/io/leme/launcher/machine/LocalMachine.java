@@ -1,5 +1,6 @@
 package io.leme.launcher.machine;
 
+import io.leme.client.error.StoreException;
 import io.leme.client.maintenance.Member;
 import io.leme.gateway.encryption.Encryption;
 import io.leme.gateway.encryption.LoadedKeys;
@@ -8,6 +9,7 @@ import io.leme.launcher.machine.ClusterRecord.Machine;
 import io.leme.launcher.machine.ClusterRecord.Offer;
 import io.leme.launcher.machine.ClusterRecord.Report;
 import io.leme.launcher.machine.SharedEncryption.Step;
+import io.leme.machinery.meta.status.ApiException;
 import io.leme.machinery.pki.ClusterKeys;
 import io.leme.machinery.workqueue.PeriodicTask;
 import java.io.IOException;
@@ -297,6 +299,14 @@ final class LocalMachine implements AutoCloseable {
             helped = true;
         }
         helped &= needed;
+    }
+
+    void report() {
+        try {
+            follow(read());
+        } catch (IOException | StoreException | ApiException e) {
+            LOG.debug("The report is left to the rounds", e);
+        }
     }
 
     /// Catches up, and refuses a change that some machine would never get.

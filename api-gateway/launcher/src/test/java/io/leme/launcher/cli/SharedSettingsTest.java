@@ -39,6 +39,14 @@ class SharedSettingsTest {
     }
 
     @Test
+    void aMachineThatStopsAsSoonAsItHasJoinedHoldsUpNoChange() throws Exception {
+        TestMachine a = machine("a").found("--name=a");
+        machine("b").join(a.invite(), "--name=b").close();
+
+        assertThat(a.leme().output("settings set --event-ttl 2h")).contains("b does not answer");
+    }
+
+    @Test
     void aChangeIsCheckedAndReachesAMachineThatWasOffBeforeItServes() throws Exception {
         TestMachine a = machine("a").found("--name=a", "--token-auth-file=" + tokens("old"));
         TestMachine b = machine("b").join(a.invite(), "--name=b");
