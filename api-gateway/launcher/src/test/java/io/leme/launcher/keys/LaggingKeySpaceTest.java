@@ -7,13 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import io.leme.client.LemeClient;
 import io.leme.client.error.ErrorFamily;
 import io.leme.client.error.StoreException;
+import io.leme.client.kv.Author;
 import io.leme.client.kv.KeyRange;
 import io.leme.client.kv.RangeOptions;
+import io.leme.gateway.keys.space.KeySpaces;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.NamespaceLeases;
 import io.leme.gateway.keys.space.OpenCall;
+import io.leme.gateway.keys.store.EncodedRange;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.machinery.memory.RequestMemory;
@@ -24,6 +28,10 @@ import io.leme.wire.rpc.RangeRequest;
 import io.leme.wire.space.Amounts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -133,6 +141,33 @@ class LaggingKeySpaceTest extends LaggingKeySpaces {
                                     .getResponseRange()
                                     .getCount())
                     .isEqualTo(12);
+        }
+    }
+
+    @Test
+    void anEncodedListNeedsTheMemoryOfAParsedOneAndIsLeftToAThreadWithoutIt() {
+        putLargeKeys();
+        var all = Operations.prefix(ByteString.EMPTY).build();
+        try (var client = LemeClient.builder().endpoints(store.inProcessEndpoint()).build();
+                KeySpaces own = spacesOn(client)) {
+            NamespaceKeys keys = own.with("team", each -> each);
+            LongFunction<CompletableFuture<EncodedRange>> within =
+                    room -> {
+                        var left = new AtomicLong(room);
+                        return keys.list(
+                                all,
+                                keys.immediate(
+                                        () -> Author.NONE, bytes -> left.addAndGet(-bytes) >= 0));
+                    };
+
+            assertThat(
+                            within.apply(61 << 20).join().pieces().stream()
+                                    .mapToInt(each -> each.length)
+                                    .sum())
+                    .isGreaterThan(12 << 20);
+            assertThatThrownBy(() -> within.apply(59 << 20).join())
+                    .cause()
+                    .isInstanceOfAny(CancellationException.class, StoreException.class);
         }
     }
 

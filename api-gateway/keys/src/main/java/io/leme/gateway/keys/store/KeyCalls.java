@@ -324,9 +324,11 @@ public final class KeyCalls {
             return calls.get().isDirect();
         }
 
-        /// Reads keys of the namespace from the member in this process.
+        /// Reads keys of the namespace from the member in this process. They are charged as in
+        /// [#read], so that the largest list does not depend on the path of its call.
         public CompletableFuture<EncodedRange> list(RangeRequest stored) {
-            var method = EncodedRange.method(room::test, this::cancel);
+            var method =
+                    EncodedRange.method(bytes -> room.test((long) COPIES * bytes), this::cancel);
             return send(() ->
                             calls.get()
                                     .readDirectly(method, EncodedRange.request(stored))
@@ -340,6 +342,9 @@ public final class KeyCalls {
             }
             CompletableFuture<R> sent = call.get();
             last = sent;
+            if (cancelled) {
+                sent.cancel(false);
+            }
             return sent;
         }
 

@@ -228,17 +228,14 @@ public final class RangeHandler {
             return CompletableFuture.failedFuture(
                     new StoreErrorException(StoreError.INVALID_SPACE));
         }
+        BooleanSupplier cancelled = Context.current()::isCancelled;
         return keyValues.range(
                 range,
                 serializable,
                 caller,
                 view ->
                         sendWhileReading(
-                                view,
-                                sink -> space.local(view, sink),
-                                range,
-                                () -> false,
-                                observer));
+                                view, sink -> space.local(view, sink), range, cancelled, observer));
     }
 
     /// Sends the response while it is read.
