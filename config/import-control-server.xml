@@ -193,6 +193,7 @@
   <!-- Applications' keys, which know namespaces and the store's client, but no kinds. -->
   <subpackage name="keys">
     <allow pkg="com.google.protobuf"/>
+    <allow class="io.grpc.Drainable"/>
     <allow class="io.grpc.MethodDescriptor"/>
     <allow class="io.grpc.Status"/>
     <allow pkg="io.grpc.health"/>
