@@ -296,8 +296,8 @@ public final class ClusterRoutes implements AutoCloseable {
         return new Admissions(context, local());
     }
 
-    /// Reports this machine to the others without waiting for its first round, because they change
-    /// no settings until it has done so once.
+    /// Publishes this machine's facts now, because the cluster refuses changes of settings until
+    /// every machine has published them.
     public void report() {
         local.ifPresent(LocalMachine::report);
     }

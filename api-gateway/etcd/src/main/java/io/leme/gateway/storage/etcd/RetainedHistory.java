@@ -58,7 +58,7 @@ final class RetainedHistory {
 
     /// @param sizes of the members that answer; a gateway of `leme up` reaches only its own
     record Members(int count, List<MemberStatus.Size> sizes) {
-        /// A minority decides only while the store refuses writes, because its sizes may be wrong.
+        /// Requires a majority unless writes fail, because one member's size may be wrong.
         boolean areFull(boolean refusesWrites) {
             return sizes.stream().filter(RetainedHistory::isFull).count()
                     > (refusesWrites ? 0 : count / 2);

@@ -83,10 +83,10 @@ public final class WireCalls {
         return send(method, request, CallKind.WRITE, author, waits);
     }
 
-    /// Like [#read], but the marshaller of the method parses the response while the member sends
-    /// it, on the member's thread.
+    /// Reads from the in-process member. The response marshaller runs on that member's thread,
+    /// while the response is produced.
     ///
-    /// @return empty unless that member runs in this process
+    /// @return empty if no member runs in this process
     public <Q, R> Optional<CompletableFuture<R>> readDirectly(
             MethodDescriptor<Q, R> method, Q request) {
         return Optional.ofNullable(sendDirectly(method, request, CallKind.READ, Author.NONE));

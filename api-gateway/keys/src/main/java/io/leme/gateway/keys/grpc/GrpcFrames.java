@@ -47,7 +47,7 @@ final class GrpcFrames {
         return List.of(framed(message));
     }
 
-    /// One message of the fields of `head`, and further ones that are encoded.
+    /// Frames one message that has the fields of `head`, followed by the encoded fields in `rest`.
     static List<byte[]> pieces(MessageLite head, List<byte[]> rest) {
         List<byte[]> pieces = new ArrayList<>(rest);
         pieces.addFirst(framed(head, rest.stream().mapToInt(each -> each.length).sum()));

@@ -79,7 +79,7 @@ public final class NamespaceKeys {
         return operations.start(operation, sender);
     }
 
-    /// Like [#start] for a range, whose response is not parsed.
+    /// Starts a range on the event loop, and leaves its response encoded.
     public CompletableFuture<EncodedRange> list(RangeRequest range, KeyCalls.Immediate sender) {
         if (!isRecent(range.getRevision())) {
             throw KeyErrors.needsThread();

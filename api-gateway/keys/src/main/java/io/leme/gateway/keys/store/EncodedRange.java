@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
-/// The response to a range as a namespace sees it, which the member in this process has encoded.
-/// Objects for each key would outlive collections, and pause all other calls.
+/// A range response that the in-process member has encoded for a namespace. The gateway does not
+/// parse it, because an object for each key would lengthen the pauses of garbage collection.
 ///
 /// @param pieces the bytes of all fields but the header
 public record EncodedRange(long revision, List<byte[]> pieces) {
@@ -28,18 +28,18 @@ public record EncodedRange(long revision, List<byte[]> pieces) {
                     .mergeVarintField(SpaceRange.RELAYED_FIELD_NUMBER, 1)
                     .build();
 
-    /// Well below the largest message of protobuf.
+    /// Keeps a response well below protobuf's limit of 2 GiB.
     private static final int MAX_BYTES = 1 << 30;
 
-    /// Asks for such a response.
+    /// Marks a request, so that the member encodes its response for the namespace.
     static RangeRequest request(RangeRequest stored) {
         return stored.toBuilder().setUnknownFields(RELAYED).build();
     }
 
-    /// The method of one call, whose response is empty if it has not fit.
+    /// Returns the Range method for a single call. Its result is empty if memory runs out.
     ///
-    /// @param room reserves memory for the next piece, if there is any
-    /// @param full runs when the rest of the response is not wanted
+    /// @param room reserves memory for the next piece, and returns false if it can't
+    /// @param full runs once when memory runs out, to cancel the call
     static MethodDescriptor<RangeRequest, Optional<EncodedRange>> method(
             IntPredicate room, Runnable full) {
         var range = KVGrpc.getRangeMethod();

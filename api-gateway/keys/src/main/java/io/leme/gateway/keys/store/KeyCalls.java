@@ -319,13 +319,13 @@ public final class KeyCalls {
             return send(() -> calls.get().write(method, request, author.get(), false));
         }
 
-        /// Whether [#list] can be used.
+        /// Whether the member runs in this process, which [#list] requires.
         public boolean isDirect() {
             return calls.get().isDirect();
         }
 
-        /// Reads keys of the namespace from the member in this process. They are charged as in
-        /// [#read], so that the largest list does not depend on the path of its call.
+        /// Reads a range from the in-process member. Reserves as much memory as [#read], so that
+        /// both have the same size limit.
         public CompletableFuture<EncodedRange> list(RangeRequest stored) {
             var method =
                     EncodedRange.method(bytes -> room.test((long) COPIES * bytes), this::cancel);
