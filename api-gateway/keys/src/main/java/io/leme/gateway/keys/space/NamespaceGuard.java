@@ -204,8 +204,7 @@ final class NamespaceGuard {
         if (Operations.isList(operation)
                 || (operation.hasRequestTxn() && !Operations.isWrite(operation))) {
             return unguarded(operation, sender)
-                    .thenCompose(read ->
-                            confirm(unchanged, read.revision(), true, sender).thenApply(_ -> read));
+                    .thenCompose(read -> confirm(unchanged, read, read.revision(), true, sender));
         }
         var guard = TxnRequest.newBuilder().addCompare(unchanged).addAllCompare(conditions);
         return guarded(guard.addSuccess(operation).build(), operation, sender)
@@ -231,8 +230,7 @@ final class NamespaceGuard {
     CompletableFuture<EncodedRange> list(RangeRequest range, KeyCalls.Immediate sender) {
         Compare unchanged = unchanged(false, sender);
         return sender.list(range)
-                .thenCompose(read ->
-                        confirm(unchanged, read.revision(), true, sender).thenApply(_ -> read));
+                .thenCompose(read -> confirm(unchanged, read, read.revision(), true, sender));
     }
 
     private CompletableFuture<TxnResponse> guarded(
@@ -263,8 +261,8 @@ final class NamespaceGuard {
 
     /// Checks the namespace at the revision of a read, or later. That takes no round of the quorum
     /// while the same member answers.
-    private static CompletableFuture<Long> confirm(
-            Compare unchanged, long revision, boolean local, Sender sender) {
+    private static <T> CompletableFuture<T> confirm(
+            Compare unchanged, T read, long revision, boolean local, Sender sender) {
         var request =
                 RangeRequest.newBuilder()
                         .setKey(unchanged.getKey())
@@ -273,12 +271,12 @@ final class NamespaceGuard {
         return sender.read(KVGrpc.getRangeMethod(), request.build())
                 .thenCompose(found -> {
                     if (local && found.getHeader().getRevision() < revision) {
-                        return confirm(unchanged, revision, false, sender);
+                        return confirm(unchanged, read, revision, false, sender);
                     }
                     return found.getKvsCount() > 0
                                     && found.getKvs(0).getModRevision()
                                             == unchanged.getModRevision()
-                            ? CompletableFuture.completedFuture(revision)
+                            ? CompletableFuture.completedFuture(read)
                             : unmet();
                 });
     }
