@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Context;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import io.leme.fixtures.Eventually;
@@ -46,12 +50,13 @@ class FailedRecipeTest {
             LoopbackServer.open(
                     List.of(keys.bindService(), new Leases().bindService()), List.of(), 1024);
     private final LoopbackClient client = new LoopbackClient(store.channel());
+    private final ServedCall served = new ServedCall();
     private final LoopbackServer recipes =
             LoopbackServer.open(
                     List.of(
                             new LockService(client).bindService(),
                             new ElectionService(client).bindService()),
-                    List.of(),
+                    List.of(served),
                     1024);
 
     @AfterEach
@@ -95,7 +100,12 @@ class FailedRecipeTest {
     void aClientThatLeavesDuringItsJoinKeepsNoKey() {
         keys.isFirst = true;
         try (var call = Context.current().withCancellation()) {
-            keys.onStep = call::close;
+            keys.onStep =
+                    () -> {
+                        call.close();
+                        // The transport may deliver the cancellation on the client's thread.
+                        Eventually.eventually(served.context::isCancelled);
+                    };
 
             assertThatThrownBy(() -> call.run(this::lock)).hasMessageContaining("CANCELLED");
         }
@@ -117,6 +127,17 @@ class FailedRecipeTest {
                     assertThat(txn.getSuccess(0).getRequestDeleteRange().getKey().toStringUtf8())
                             .isEqualTo("queue/2a");
                 });
+    }
+
+    private static final class ServedCall implements ServerInterceptor {
+        volatile Context context = Context.ROOT;
+
+        @Override
+        public <Q, R> ServerCall.Listener<Q> interceptCall(
+                ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            context = Context.current();
+            return next.startCall(call, headers);
+        }
     }
 
     private final class Leases extends LeaseGrpc.LeaseImplBase {
