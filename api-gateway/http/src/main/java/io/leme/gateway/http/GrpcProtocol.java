@@ -70,6 +70,11 @@ public final class GrpcProtocol {
         return field.name().equals(STATUS) || field.name().equals(MESSAGE);
     }
 
+    /// Whether a POST only reads keys, in gRPC or in JSON.
+    public static boolean isRange(String path) {
+        return path.startsWith("/etcdserverpb.KV/Range") || path.endsWith("/kv/range");
+    }
+
     /// Whether a method of etcd answers with any number of messages.
     public static boolean isStreaming(String path) {
         return path.endsWith("/Watch")

@@ -79,6 +79,9 @@ public final class UnaryFastPath {
         /// The stream has ended. Returns false if the response had been sent.
         boolean cancel();
 
+        /// A part of a large response has been sent, or dropped.
+        default void progressed() {}
+
         /// The response has been written.
         void complete(boolean succeeded);
     }

@@ -31,6 +31,9 @@ final class UnaryResponse implements FlowControlled {
     private static final byte[] HEADER_BLOCK = encoded(HEADERS);
     private static final byte[] TRAILER_BLOCK = encoded(TRAILERS);
 
+    /// A large message reports its progress in steps of this size.
+    private static final int SLICE_BYTES = 64 * 1024;
+
     private static final Http2Flags NO_FLAGS = new Http2Flags();
     private static final Http2Flags END_OF_HEADERS = new Http2Flags().endOfHeaders(true);
     private static final Http2Flags END_OF_STREAM =
@@ -99,9 +102,13 @@ final class UnaryResponse implements FlowControlled {
             var _ =
                     encoder.writeHeaders(
                             context, stream.id(), HEADERS, 0, false, context.newPromise());
-            var _ =
-                    encoder.writeData(
-                            context, stream.id(), message, 0, false, context.newPromise());
+            while (message.isReadable()) {
+                ByteBuf slice =
+                        message.readRetainedSlice(Math.min(SLICE_BYTES, message.readableBytes()));
+                var sent = context.newPromise().addListener(_ -> call.progressed());
+                var _ = encoder.writeData(context, stream.id(), slice, 0, false, sent);
+            }
+            message.release();
             endWith(TRAILERS, context);
         }
     }

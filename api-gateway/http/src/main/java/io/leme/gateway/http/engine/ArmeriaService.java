@@ -11,6 +11,7 @@ import com.linecorp.armeria.common.HttpResponseWriter;
 import com.linecorp.armeria.common.HttpStatus;
 import com.linecorp.armeria.common.RequestHeaders;
 import com.linecorp.armeria.common.ResponseHeaders;
+import com.linecorp.armeria.common.stream.StreamMessage;
 import com.linecorp.armeria.server.HttpService;
 import com.linecorp.armeria.server.RoutingContext;
 import com.linecorp.armeria.server.ServiceRequestContext;
@@ -150,9 +151,11 @@ final class ArmeriaService implements HttpService {
     /// Responses to writes are complete, so that header and body are sent together.
     @Override
     public ExchangeType exchangeType(RoutingContext context) {
-        if (isGrpc(context.headers())
-                ? GrpcProtocol.isStreaming(context.path())
-                : GrpcProtocol.isJsonStreaming(context.path())) {
+        boolean streams =
+                isGrpc(context.headers())
+                        ? GrpcProtocol.isStreaming(context.path())
+                        : GrpcProtocol.isJsonStreaming(context.path());
+        if (streams || GrpcProtocol.isRange(context.path())) {
             return ExchangeType.BIDI_STREAMING;
         }
         return switch (context.method()) {
@@ -261,7 +264,7 @@ final class ArmeriaService implements HttpService {
                 yield SENT;
             }
             case Reply.Full full -> {
-                call.response().complete(response(full));
+                call.response().complete(response(full, call));
                 yield full.body().length > SMALL_RESPONSE_BYTES
                         ? call.whenSent(full.bytesWhileSent())
                         : SENT;
@@ -314,7 +317,7 @@ final class ArmeriaService implements HttpService {
             for (HttpField field : stream.fields()) {
                 reply = reply.with(field.name(), field.value());
             }
-            call.response().complete(response(reply));
+            call.response().complete(response(reply, call));
         } finally {
             drain.closed(source);
             source.stop();
@@ -420,9 +423,20 @@ final class ArmeriaService implements HttpService {
         return trailers.build();
     }
 
-    private static HttpResponse response(Reply.Full reply) {
+    /// Sends the large body of a read in slices, so that a slow client does not count as stalled.
+    private static HttpResponse response(Reply.Full reply, ArmeriaCall call) {
+        List<Message> body = List.of(Message.of(reply.body()));
+        HttpHeaders trailers = trailers(reply.fields());
+        if (!MessageBuffers.isLarge(body) || !call.context().exchangeType().isResponseStreaming()) {
+            return HttpResponse.of(headers(reply), HttpData.wrap(reply.body()), trailers);
+        }
+        var headers = headers(reply).toBuilder();
+        if (trailers.isEmpty()) {
+            headers.contentLength(reply.body().length);
+        }
+        var slices = StreamMessage.of(MessageBuffers.slices(body).toArray(HttpData[]::new));
         return HttpResponse.of(
-                headers(reply), HttpData.wrap(reply.body()), trailers(reply.fields()));
+                headers.build(), slices.peek(_ -> call.memory().clientProgressed()), trailers);
     }
 
     /// Joins messages and writes them into a response body.

@@ -62,6 +62,13 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
     }
 
     @Override
+    public synchronized void progressed() {
+        if (memory != null) {
+            memory.clientProgressed();
+        }
+    }
+
+    @Override
     public void complete(boolean succeeded) {
         answered = true;
     }
