@@ -19,6 +19,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -138,8 +139,13 @@ public class KeyBenchmark extends Microbenchmark {
         }
 
         @Override
-        public void respond(List<byte[]> pieces) {
-            response.complete(pieces.getFirst());
+        public void append(ByteBuffer bytes) {
+            throw new UnsupportedOperationException("a put returns no list");
+        }
+
+        @Override
+        public void respond(byte[] start) {
+            response.complete(start);
         }
 
         @Override

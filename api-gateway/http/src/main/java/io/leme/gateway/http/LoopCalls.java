@@ -1,5 +1,6 @@
 package io.leme.gateway.http;
 
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -35,8 +36,12 @@ public interface LoopCalls {
         /// Whether the client's deadline has passed.
         boolean isLate();
 
-        /// @param pieces of one whole message with its prefix
-        void respond(List<byte[]> pieces);
+        /// Copies bytes to the end of the future response. They wait outside of the heap, where a
+        /// long list would be copied by each garbage collection.
+        void append(ByteBuffer bytes);
+
+        /// @param start of one message with its prefix; the appended bytes are its rest
+        void respond(byte[] start);
 
         /// @param fields of a response without a message, with its status
         void refuse(List<HttpField> fields);

@@ -157,14 +157,12 @@ class LaggingKeySpaceTest extends LaggingKeySpaces {
                         return keys.list(
                                 all,
                                 keys.immediate(
-                                        () -> Author.NONE, bytes -> left.addAndGet(-bytes) >= 0));
+                                        () -> Author.NONE,
+                                        bytes -> left.addAndGet(-bytes) >= 0,
+                                        _ -> {}));
                     };
 
-            assertThat(
-                            within.apply(61 << 20).join().pieces().stream()
-                                    .mapToInt(each -> each.length)
-                                    .sum())
-                    .isGreaterThan(12 << 20);
+            assertThat(within.apply(61 << 20).join().bytes()).isGreaterThan(12 << 20);
             assertThatThrownBy(() -> within.apply(59 << 20).join())
                     .cause()
                     .isInstanceOfAny(CancellationException.class, StoreException.class);

@@ -6,11 +6,14 @@ import io.leme.gateway.http.HttpField;
 import io.leme.gateway.http.LoopCalls;
 import io.leme.machinery.memory.Reservation;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,13 +21,17 @@ import org.jspecify.annotations.Nullable;
 /// One call of a [LoopCallRouter]. From its start until its stream closes it holds memory, and a
 /// shutdown waits for it.
 ///
-/// Threads: see its two interfaces. The lock of this object guards the memory.
+/// Threads: see its two interfaces. The lock of this object guards the memory and the pieces.
 final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
+    /// A response counts this many times, because there is less room outside of the heap.
+    private static final long CHARGE_WHILE_SENT = 3;
+
     private final LoopCallRouter router;
     private final Http2Stream stream;
     private final Http2Headers headers;
     private final LoopCalls.Work work;
     private final long arrivedNanos;
+    private final List<ByteBuf> pieces = new ArrayList<>(0);
     private byte[] request = {};
     private boolean answered;
 
@@ -87,6 +94,8 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
             }
             memory.close();
             memory = null;
+            pieces.forEach(ByteBuf::release);
+            pieces.clear();
         }
         work.end();
         router.port().drain().leave();
@@ -119,17 +128,27 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
     }
 
     @Override
-    public void respond(List<byte[]> pieces) {
-        ByteBuf response = Unpooled.wrappedBuffer(pieces.toArray(byte[][]::new));
-        if (response.readableBytes() > ArmeriaService.SMALL_RESPONSE_BYTES) {
-            synchronized (this) {
-                if (memory != null) {
-                    memory.settle(response.readableBytes());
-                    memory.awaitClient();
-                }
-            }
+    public synchronized void append(ByteBuffer bytes) {
+        if (memory != null) {
+            ByteBuf piece = ByteBufAllocator.DEFAULT.directBuffer(bytes.remaining());
+            pieces.add(piece.writeBytes(bytes));
         }
-        router.unary().respond(this, response);
+    }
+
+    @Override
+    public void respond(byte[] start) {
+        router.unary().respond(this, takeResponse(start));
+    }
+
+    private synchronized ByteBuf takeResponse(byte[] start) {
+        pieces.addFirst(Unpooled.wrappedBuffer(start));
+        ByteBuf response = Unpooled.wrappedBuffer(pieces.toArray(ByteBuf[]::new));
+        pieces.clear();
+        if (memory != null && response.readableBytes() > ArmeriaService.SMALL_RESPONSE_BYTES) {
+            memory.settle(CHARGE_WHILE_SENT * response.readableBytes());
+            memory.awaitClient();
+        }
+        return response;
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
@@ -129,7 +130,8 @@ class SlowReadersTest {
     private final class LargeResponse implements LoopCalls.Work {
         @Override
         public void start(byte[] request, LoopCalls.Call call) {
-            call.respond(List.of(large));
+            call.append(ByteBuffer.wrap(large, PART, PART));
+            call.respond(new byte[PART]);
         }
 
         @Override

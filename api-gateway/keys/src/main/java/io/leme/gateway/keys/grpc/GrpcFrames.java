@@ -22,8 +22,6 @@ import io.leme.wire.rpc.TxnRequest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 
 /// gRPC's messages in an HTTP body: each has a flag of compression and its length before it.
 final class GrpcFrames {
@@ -43,22 +41,12 @@ final class GrpcFrames {
 
     private GrpcFrames() {}
 
-    static List<byte[]> pieces(MessageLite message) {
-        return List.of(framed(message));
-    }
-
-    /// Frames one message that has the fields of `head`, followed by the encoded fields in `rest`.
-    static List<byte[]> pieces(MessageLite head, List<byte[]> rest) {
-        List<byte[]> pieces = new ArrayList<>(rest);
-        pieces.addFirst(framed(head, rest.stream().mapToInt(each -> each.length).sum()));
-        return pieces;
-    }
-
     static byte[] framed(MessageLite message) {
         return framed(message, 0);
     }
 
-    private static byte[] framed(MessageLite message, int followingBytes) {
+    /// Frames the start of a message, whose further fields are encoded already.
+    static byte[] framed(MessageLite message, int followingBytes) {
         int size = message.getSerializedSize();
         byte[] frame = new byte[PREFIX_BYTES + size];
         ByteBuffer.wrap(frame).putInt(1, size + followingBytes);

@@ -11,7 +11,7 @@ import io.leme.gateway.keys.space.KeyRequest;
 import io.leme.gateway.keys.space.KeyRight;
 import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.OpenCall;
-import io.leme.gateway.keys.store.Sender;
+import io.leme.gateway.keys.store.KeyCalls;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -30,8 +30,8 @@ record GrpcMethod(
         @Nullable Function<byte[], LoopRequest> onLoop) {
     /// Starts a call on the event loop, and must not block.
     @FunctionalInterface
-    interface Start<T> {
-        CompletableFuture<MessageLite> start(T request, NamespaceKeys keys, Sender sender);
+    interface Start<T, R> {
+        CompletableFuture<R> start(T request, NamespaceKeys keys, KeyCalls.Immediate sender);
     }
 
     /// Handles the message of a call.
@@ -82,7 +82,7 @@ record GrpcMethod(
     }
 
     /// The same method, also for calls without a thread. It must need only its one right.
-    <T extends GeneratedMessage> GrpcMethod orOnLoop(Parser<T> parser, Start<T> body) {
+    <T extends GeneratedMessage> GrpcMethod orOnLoop(Parser<T> parser, Start<T, MessageLite> body) {
         return new GrpcMethod(
                 right,
                 waits,
@@ -94,7 +94,7 @@ record GrpcMethod(
                             message.length,
                             (keys, sender) ->
                                     body.start(request, keys, sender)
-                                            .thenApply(GrpcFrames::pieces));
+                                            .thenApply(GrpcFrames::framed));
                 });
     }
 }

@@ -19,6 +19,7 @@ import io.leme.gateway.keys.space.NamespaceKeys;
 import io.leme.gateway.keys.space.NamespaceLeases;
 import io.leme.gateway.keys.space.OpenCall;
 import io.leme.gateway.keys.store.EncodedRange;
+import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.Operations;
 import io.leme.wire.history.ChangesRequest;
 import io.leme.wire.history.LocateRequest;
@@ -40,6 +41,7 @@ import io.leme.wire.rpc.TxnRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -58,7 +60,12 @@ record KeyMethods(GatewayHeaders headers) {
     void addTo(Map<String, GrpcMethod> all) {
         all.put(
                 KV + "Range",
-                operation(RangeRequest.parser(), LIST, Operations::of, this::range, true));
+                operation(
+                        RangeRequest.parser(),
+                        LIST,
+                        Operations::of,
+                        this::range,
+                        this::rangeOnLoop));
         all.put(
                 KV + "RangeStream",
                 operation(RangeRequest.parser(), LIST, Operations::of, this::rangeStream));
@@ -102,9 +109,16 @@ record KeyMethods(GatewayHeaders headers) {
         return response.getResponseRange().toBuilder().setHeader(header).build();
     }
 
-    private List<byte[]> listed(EncodedRange range) {
+    private CompletableFuture<byte[]> rangeOnLoop(
+            RequestOp range, NamespaceKeys keys, KeyCalls.Immediate sender) {
+        return Operations.isList(range) && sender.isDirect()
+                ? keys.list(range.getRequestRange(), sender).thenApply(this::listed)
+                : parsed(this::range).start(range, keys, sender);
+    }
+
+    private byte[] listed(EncodedRange range) {
         var head = RangeResponse.newBuilder().setHeader(headers.at(range.revision()));
-        return GrpcFrames.pieces(head.build(), range.pieces());
+        return GrpcFrames.framed(head.build(), range.bytes());
     }
 
     /// The whole answer is one piece.
@@ -179,7 +193,20 @@ record KeyMethods(GatewayHeaders headers) {
             KeyRight usual,
             Function<T, RequestOp> convert,
             BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
-        return operation(parser, usual, convert, response, false);
+        return operation(parser, usual, convert, response, parsed(response));
+    }
+
+    private GrpcMethod.Start<RequestOp, byte[]> parsed(
+            BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
+        return (operation, keys, sender) ->
+                keys.start(operation, sender)
+                        .thenApply(result -> GrpcFrames.framed(answer(result, response)));
+    }
+
+    private MessageLite answer(
+            NamespaceKeys.Result result,
+            BiFunction<ResponseOp, ResponseHeader, MessageLite> response) {
+        return response.apply(result.response(), headers.at(result.revision()));
     }
 
     private <T extends GeneratedMessage> GrpcMethod operation(
@@ -187,9 +214,7 @@ record KeyMethods(GatewayHeaders headers) {
             KeyRight usual,
             Function<T, RequestOp> convert,
             BiFunction<ResponseOp, ResponseHeader, MessageLite> response,
-            boolean passesListsOn) {
-        Function<NamespaceKeys.Result, MessageLite> answer =
-                result -> response.apply(result.response(), headers.at(result.revision()));
+            GrpcMethod.Start<RequestOp, byte[]> onLoop) {
         return new GrpcMethod(
                 usual,
                 false,
@@ -199,7 +224,7 @@ record KeyMethods(GatewayHeaders headers) {
                     return new KeyRequest(
                             KeyRight.of(operation),
                             (keys, caller) ->
-                                    GrpcReplies.of(answer.apply(keys.run(operation, caller))));
+                                    GrpcReplies.of(answer(keys.run(operation, caller), response)));
                 },
                 message -> {
                     long bytes = GrpcFrames.cost(message, parser);
@@ -207,14 +232,7 @@ record KeyMethods(GatewayHeaders headers) {
                     return new LoopRequest(
                             KeyRight.of(operation),
                             bytes,
-                            (keys, sender) ->
-                                    passesListsOn
-                                                    && Operations.isList(operation)
-                                                    && sender.isDirect()
-                                            ? keys.list(operation.getRequestRange(), sender)
-                                                    .thenApply(this::listed)
-                                            : keys.start(operation, sender)
-                                                    .thenApply(answer.andThen(GrpcFrames::pieces)));
+                            (keys, sender) -> onLoop.start(operation, keys, sender));
                 });
     }
 }

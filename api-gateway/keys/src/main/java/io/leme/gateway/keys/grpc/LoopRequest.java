@@ -11,8 +11,8 @@ import java.util.function.BiFunction;
 ///
 /// @param rights all that it needs; the first gives it its seat and its metrics
 /// @param bytes the memory that its message takes
-/// @param action gives the pieces of the response, with its prefix
+/// @param action gives the response with its prefix, up to what it has appended
 record LoopRequest(
         List<KeyRight> rights,
         long bytes,
-        BiFunction<NamespaceKeys, KeyCalls.Immediate, CompletableFuture<List<byte[]>>> action) {}
+        BiFunction<NamespaceKeys, KeyCalls.Immediate, CompletableFuture<byte[]>> action) {}

@@ -15,7 +15,6 @@ import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.keys.store.KeyErrors;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.status.ApiException;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -105,8 +104,9 @@ final class LoopWork implements LoopCalls.Work {
                                         verb,
                                         AuditIdFilter.random(),
                                         permit.impersonator().map(User::name).orElse("")),
-                        bytes -> call.tryCharge(user, bytes));
-        CompletableFuture<List<byte[]>> response;
+                        bytes -> call.tryCharge(user, bytes),
+                        call::append);
+        CompletableFuture<byte[]> response;
         try {
             response = request.action().apply(keys, sender);
         } catch (StoreException | ApiException beforeTheStore) {
@@ -114,10 +114,10 @@ final class LoopWork implements LoopCalls.Work {
             return;
         }
         var _ =
-                response.whenComplete((pieces, failure) -> {
+                response.whenComplete((start, failure) -> {
                     if (failure == null) {
                         Objects.requireNonNull(admission).end(Reply.OK);
-                        call.respond(pieces);
+                        call.respond(start);
                     } else {
                         failed(KeyErrors.cause(failure), call);
                     }

@@ -19,11 +19,13 @@ import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.RequestOp;
 import io.leme.wire.rpc.ResponseOp;
 import io.leme.wire.space.Amounts;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -88,8 +90,9 @@ public final class NamespaceKeys {
     }
 
     /// See [KeyCalls#immediate].
-    public KeyCalls.Immediate immediate(Supplier<Author> author, LongPredicate room) {
-        return context.store().immediate(author, room);
+    public KeyCalls.Immediate immediate(
+            Supplier<Author> author, LongPredicate room, Consumer<ByteBuffer> lists) {
+        return context.store().immediate(author, room, lists);
     }
 
     /// Treats the revisions before the window of the ordinary API as compacted, unless the caller

@@ -12,17 +12,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /// A range response that the in-process member has encoded for a namespace. The gateway does not
 /// parse it, because an object for each key would lengthen the pauses of garbage collection.
 ///
-/// @param pieces the bytes of all fields but the header
-public record EncodedRange(long revision, List<byte[]> pieces) {
+/// @param bytes the size of all fields but the header
+public record EncodedRange(long revision, int bytes) {
     private static final UnknownFieldSet RELAYED =
             UnknownFieldSet.newBuilder()
                     .mergeVarintField(SpaceRange.RELAYED_FIELD_NUMBER, 1)
@@ -39,56 +38,64 @@ public record EncodedRange(long revision, List<byte[]> pieces) {
     /// Returns the Range method for a single call. Its result is empty if memory runs out.
     ///
     /// @param room reserves memory for the next piece, and returns false if it can't
+    /// @param fields copies the next piece of the fields after the header
     /// @param full runs once when memory runs out, to cancel the call
     static MethodDescriptor<RangeRequest, Optional<EncodedRange>> method(
-            IntPredicate room, Runnable full) {
+            IntPredicate room, Consumer<ByteBuffer> fields, Runnable full) {
         var range = KVGrpc.getRangeMethod();
-        return range.toBuilder(range.getRequestMarshaller(), new Receiver(room, full)).build();
+        return range.toBuilder(range.getRequestMarshaller(), new Receiver(room, fields, full))
+                .build();
     }
 
     private static final class Receiver extends OutputStream
             implements MethodDescriptor.Marshaller<Optional<EncodedRange>> {
         private final IntPredicate room;
+        private final Consumer<ByteBuffer> fields;
         private final Runnable full;
-        private final List<byte[]> pieces = new ArrayList<>();
+        private long revision;
+        private int headerBytes;
         private long bytes;
         private boolean fits = true;
 
-        Receiver(IntPredicate room, Runnable full) {
+        Receiver(IntPredicate room, Consumer<ByteBuffer> fields, Runnable full) {
             this.room = room;
+            this.fields = fields;
             this.full = full;
         }
 
         @Override
-        public void write(int oneByte) {
+        public void write(int oneByte) throws IOException {
             write(new byte[] {(byte) oneByte}, 0, 1);
         }
 
         @Override
-        public void write(byte[] piece, int offset, int length) {
+        public void write(byte[] piece, int offset, int length) throws IOException {
+            int skipped = bytes == 0 ? readHeader(piece, offset, length) : 0;
             bytes += length;
             if (fits && bytes <= MAX_BYTES && room.test(length)) {
-                pieces.add(Arrays.copyOfRange(piece, offset, offset + length));
+                fields.accept(ByteBuffer.wrap(piece, offset + skipped, length - skipped));
             } else if (fits) {
                 fits = false;
-                pieces.clear();
                 full.run();
             }
+        }
+
+        /// The first piece has the whole header, because the member writes through a larger buffer.
+        private int readHeader(byte[] piece, int offset, int length) throws IOException {
+            CodedInputStream input = CodedInputStream.newInstance(piece, offset, length);
+            int _ = input.readTag();
+            revision = ResponseHeader.parseFrom(input.readBytes()).getRevision();
+            headerBytes = input.getTotalBytesRead();
+            return headerBytes;
         }
 
         @Override
         public Optional<EncodedRange> parse(InputStream response) {
             try {
                 int _ = ((Drainable) response).drainTo(this);
-                if (!fits) {
-                    return Optional.empty();
-                }
-                byte[] first = pieces.getFirst();
-                CodedInputStream fields = CodedInputStream.newInstance(first);
-                int _ = fields.readTag();
-                long revision = ResponseHeader.parseFrom(fields.readBytes()).getRevision();
-                pieces.set(0, Arrays.copyOfRange(first, fields.getTotalBytesRead(), first.length));
-                return Optional.of(new EncodedRange(revision, pieces));
+                return fits
+                        ? Optional.of(new EncodedRange(revision, (int) bytes - headerBytes))
+                        : Optional.empty();
             } catch (IOException impossible) {
                 throw new UncheckedIOException(impossible);
             }

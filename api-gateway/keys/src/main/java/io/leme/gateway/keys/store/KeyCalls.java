@@ -27,12 +27,14 @@ import io.leme.wire.rpc.TxnResponse;
 import io.leme.wire.space.Amounts;
 import io.leme.wire.space.Space;
 import io.leme.wire.space.SpacesGrpc;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.LongPredicate;
@@ -282,20 +284,24 @@ public final class KeyCalls {
     /// For a request on an event loop, of a gateway that is never reset.
     ///
     /// @param room reserves bytes if it can at once
-    public Immediate immediate(Supplier<Author> author, LongPredicate room) {
-        return new Immediate(author, room);
+    /// @param lists copies the bytes of an [EncodedRange] as they arrive
+    public Immediate immediate(
+            Supplier<Author> author, LongPredicate room, Consumer<ByteBuffer> lists) {
+        return new Immediate(author, room, lists);
     }
 
     /// Sends each call now or never.
     public final class Immediate implements Sender {
         private final Supplier<Author> author;
         private final LongPredicate room;
+        private final Consumer<ByteBuffer> lists;
         private volatile @Nullable Future<?> last;
         private volatile boolean cancelled;
 
-        private Immediate(Supplier<Author> author, LongPredicate room) {
+        private Immediate(Supplier<Author> author, LongPredicate room, Consumer<ByteBuffer> lists) {
             this.author = author;
             this.room = room;
+            this.lists = lists;
         }
 
         @Override
@@ -328,7 +334,8 @@ public final class KeyCalls {
         /// both have the same size limit.
         public CompletableFuture<EncodedRange> list(RangeRequest stored) {
             var method =
-                    EncodedRange.method(bytes -> room.test((long) COPIES * bytes), this::cancel);
+                    EncodedRange.method(
+                            bytes -> room.test((long) COPIES * bytes), lists, this::cancel);
             return send(() ->
                             calls.get()
                                     .readDirectly(method, EncodedRange.request(stored))

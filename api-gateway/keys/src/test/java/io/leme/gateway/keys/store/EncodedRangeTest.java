@@ -16,6 +16,7 @@ class EncodedRangeTest {
             RangeResponse.newBuilder()
                     .setHeader(ResponseHeader.newBuilder().setMemberId(3).setRevision(7))
                     .setCount(100);
+    private ByteString fields = ByteString.EMPTY;
 
     EncodedRangeTest() {
         for (int i = 0; i < 100; i++) {
@@ -28,8 +29,8 @@ class EncodedRangeTest {
         EncodedRange range = receive(response.build().getSerializedSize()).orElseThrow();
 
         assertThat(range.revision()).isEqualTo(7);
-        assertThat(ByteString.copyFrom(range.pieces().stream().map(ByteString::copyFrom).toList()))
-                .isEqualTo(response.clearHeader().build().toByteString());
+        assertThat(range.bytes()).isEqualTo(fields.size());
+        assertThat(fields).isEqualTo(response.clearHeader().build().toByteString());
         assertThat(cancellations).hasValue(0);
     }
 
@@ -43,7 +44,9 @@ class EncodedRangeTest {
     private Optional<EncodedRange> receive(int roomBytes) {
         var left = new AtomicInteger(roomBytes);
         return EncodedRange.method(
-                        bytes -> left.addAndGet(-bytes) >= 0, cancellations::incrementAndGet)
+                        bytes -> left.addAndGet(-bytes) >= 0,
+                        piece -> fields = fields.concat(ByteString.copyFrom(piece)),
+                        cancellations::incrementAndGet)
                 .parseResponse(KVGrpc.getRangeMethod().streamResponse(response.build()));
     }
 }
