@@ -140,7 +140,8 @@ size_server() {
     # Leaves room for the young generation, and for the garbage between two markings. G1 counts that
     # garbage as used when it sizes the heap, so with more room each marking would grow the heap.
     [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 50 100
-    gateway=0 young=$((heap / 8 > young ? heap / 8 : young))
+    # Under load all of the young generation is resident, and a member alone has 48 MB of it.
+    gateway=0 young=$((heap / 12 > young ? heap / 12 : young))
   fi
   # One thread would pause a member for seconds to collect a large heap.
   find_processors ''
