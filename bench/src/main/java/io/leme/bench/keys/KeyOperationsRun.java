@@ -5,6 +5,8 @@ import io.leme.bench.compare.UpCluster;
 import io.leme.bench.keys.GapTable.Contender;
 import io.leme.bench.keys.KeyClient.Tenant;
 import io.leme.bench.run.BenchCommand;
+import io.leme.client.error.ErrorFamily;
+import io.leme.client.error.StoreException;
 import io.leme.common.cli.CommandLine;
 import io.leme.common.lifecycle.Closer;
 import io.leme.machinery.clock.WaitLimit;
@@ -206,13 +208,26 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
             Callable<Boolean> caller =
                     () -> {
                         while (!limit.isOver()) {
-                            new OperationCycle(each.client, each.tenants, (_, _) -> {}).run();
+                            runUntimed(each);
                         }
                         return true;
                     };
             callers.addAll(Collections.nCopies(CALLERS_FOR_EACH_API, caller));
         }
         runAll(callers);
+    }
+
+    /// The Java client gives up its calls to a member that has just started, if that is much slower
+    /// than the others.
+    private static void runUntimed(Series series) throws Exception {
+        try {
+            new OperationCycle(series.client, series.tenants, (_, _) -> {}).run();
+        } catch (StoreException failure) {
+            if (failure.family() != ErrorFamily.UNKNOWN_OUTCOME) {
+                throw failure;
+            }
+            System.err.println("during the warm-up: " + failure.getMessage());
+        }
     }
 
     private static <T> void runAll(List<Callable<T>> tasks)
