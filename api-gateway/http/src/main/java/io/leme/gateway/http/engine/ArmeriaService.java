@@ -148,7 +148,7 @@ final class ArmeriaService implements HttpService {
         return PROBES.stream().anyMatch(path::startsWith);
     }
 
-    /// Responses to writes are complete, so that header and body are sent together.
+    /// Responses to writes and for one key are complete, so that header and body are sent together.
     @Override
     public ExchangeType exchangeType(RoutingContext context) {
         boolean streams =
@@ -160,6 +160,10 @@ final class ArmeriaService implements HttpService {
         }
         return switch (context.method()) {
             case POST, PUT, PATCH -> ExchangeType.REQUEST_STREAMING;
+            case GET, DELETE ->
+                    context.query() == null && KeyTargets.namesOne(context.path())
+                            ? ExchangeType.REQUEST_STREAMING
+                            : ExchangeType.BIDI_STREAMING;
             default -> ExchangeType.BIDI_STREAMING;
         };
     }
@@ -423,7 +427,8 @@ final class ArmeriaService implements HttpService {
         return trailers.build();
     }
 
-    /// Sends the large body of a read in slices, so that a slow client does not count as stalled.
+    /// Sends a large body in slices, so that a slow client does not count as stalled. Where Armeria
+    /// would join them again (see [#exchangeType]), the whole body is one step of the client.
     private static HttpResponse response(Reply.Full reply, ArmeriaCall call) {
         List<Message> body = List.of(Message.of(reply.body()));
         HttpHeaders trailers = trailers(reply.fields());

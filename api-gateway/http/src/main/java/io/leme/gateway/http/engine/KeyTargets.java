@@ -23,6 +23,7 @@ final class KeyTargets extends ChannelInboundHandlerAdapter {
     /// No namespace has this name.
     private static final String WRAPPED = "/kv/-/";
 
+    private static final Pattern ONE = Pattern.compile("/(kv|leases|locks)/[^/]+/.+");
     private static final Pattern INVALID_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2})");
 
     /// Armeria chooses the protocol by so many bytes, and adds its decoder then.
@@ -49,6 +50,11 @@ final class KeyTargets extends ChannelInboundHandlerAdapter {
         } catch (IllegalArgumentException notBase64) {
             return target;
         }
+    }
+
+    /// Whether a path names one key, lease or lock.
+    static boolean namesOne(String path) {
+        return ONE.matcher(path).matches() && !path.startsWith(WRAPPED);
     }
 
     @Override

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -34,17 +35,20 @@ import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A client counts as stalled by the time since it last read, not since its response began.
+/// The memory of large responses, with and without a thread. A client counts as stalled by the time
+/// since it last read, not since its response began.
 @Tag("slow")
-class SlowReadersTest {
+class LargeRepliesTest {
     /// More than the client's window of 16 MB, so the server has to send while a part is read.
     private static final int PART = 24 << 20;
 
     private static final String ON_LOOP = "/loop";
+    private static final String PASSED_ON = "/passed-on";
 
     private final byte[] large = new byte[2 * PART];
     private final AtomicLong nanos = new AtomicLong();
@@ -58,7 +62,13 @@ class SlowReadersTest {
                 PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
                         .identity("server", CertificateProfile.server("leme", List.of("localhost")))
                         .read();
-        LoopCalls onLoop = (path, _) -> path.equals(ON_LOOP) ? new LargeResponse() : null;
+        LoopCalls onLoop =
+                (path, _) ->
+                        switch (path) {
+                            case ON_LOOP -> new LargeResponse();
+                            case PASSED_ON -> new AbandonedResponse();
+                            default -> null;
+                        };
         server =
                 ArmeriaServer.start(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -113,6 +123,14 @@ class SlowReadersTest {
         }
     }
 
+    /// [io.leme.fixtures.BufferLeaks] checks that those bytes are released.
+    @Test
+    void aCallThatIsPassedOnDropsWhatItHasAppended() throws Exception {
+        try (InputStream response = open(PASSED_ON)) {
+            assertThat(Arrays.mismatch(response.readAllBytes(), large)).isEqualTo(-1);
+        }
+    }
+
     private InputStream open(String path) throws IOException, InterruptedException {
         var request =
                 HttpRequest.newBuilder(
@@ -125,6 +143,23 @@ class SlowReadersTest {
                 .contains(path.equals(ON_LOOP) ? "application/grpc" : "application/json");
         eventually(() -> budget.requests().usedBytes() >= large.length);
         return response.body();
+    }
+
+    /// Also appends after its end, as a member does that is still reading.
+    private static final class AbandonedResponse implements LoopCalls.Work {
+        private Runnable append = () -> {};
+
+        @Override
+        public void start(byte[] request, LoopCalls.Call call) {
+            append = () -> call.append(ByteBuffer.wrap(new byte[] {1, 2, 3}));
+            append.run();
+            call.passOn();
+        }
+
+        @Override
+        public void end() {
+            append.run();
+        }
     }
 
     private final class LargeResponse implements LoopCalls.Work {
