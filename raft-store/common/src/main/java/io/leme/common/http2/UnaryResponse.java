@@ -20,8 +20,8 @@ import io.netty.handler.codec.http2.Http2Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The response to a call of [UnaryFastPath] in HTTP/2: headers, the message, and the status as
-/// trailers. They are usually written at once. Netty's encoder writes large messages, and errors,
-/// which have no message.
+/// trailers. They are usually written at once. Netty's encoder writes errors, which have no
+/// message, and the headers around a [SlicedMessage].
 ///
 /// Belongs to the connection's event loop.
 final class UnaryResponse implements FlowControlled {
@@ -30,9 +30,6 @@ final class UnaryResponse implements FlowControlled {
     private static final Http2Headers TRAILERS = new DefaultHttp2Headers().set("grpc-status", "0");
     private static final byte[] HEADER_BLOCK = encoded(HEADERS);
     private static final byte[] TRAILER_BLOCK = encoded(TRAILERS);
-
-    /// A large message reports its progress in steps of this size.
-    private static final int SLICE_BYTES = 64 * 1024;
 
     private static final Http2Flags NO_FLAGS = new Http2Flags();
     private static final Http2Flags END_OF_HEADERS = new Http2Flags().endOfHeaders(true);
@@ -102,13 +99,8 @@ final class UnaryResponse implements FlowControlled {
             var _ =
                     encoder.writeHeaders(
                             context, stream.id(), HEADERS, 0, false, context.newPromise());
-            while (message.isReadable()) {
-                ByteBuf slice =
-                        message.readRetainedSlice(Math.min(SLICE_BYTES, message.readableBytes()));
-                var sent = context.newPromise().addListener(_ -> call.progressed());
-                var _ = encoder.writeData(context, stream.id(), slice, 0, false, sent);
-            }
-            message.release();
+            encoder.flowController()
+                    .addFlowControlled(stream, new SlicedMessage(streams, call, message));
             endWith(TRAILERS, context);
         }
     }

@@ -11,6 +11,15 @@ import io.leme.gateway.http.Reply;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.pki.CertificateProfile;
 import io.leme.machinery.pki.PkiDirectory;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,6 +63,7 @@ class LargeRepliesTest {
     private final AtomicLong nanos = new AtomicLong();
     private final MemoryBudget budget = new MemoryBudget(16 << 20, nanos::get);
     private ArmeriaServer server;
+    private SSLContext tls;
     private HttpClient client;
 
     @BeforeEach
@@ -81,7 +91,7 @@ class LargeRepliesTest {
                                 new CountDownLatch(0),
                                 new AtomicReference<>(onLoop),
                                 nanos::get));
-        var tls = SSLContext.getInstance("TLS");
+        tls = SSLContext.getInstance("TLS");
         tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
         client = HttpClient.newBuilder().sslContext(tls).build();
     }
@@ -105,6 +115,53 @@ class LargeRepliesTest {
             assertThat(response.readAllBytes()).hasSize(PART);
         }
         eventually(() -> budget.requests().usedBytes() == 0);
+    }
+
+    @Test
+    void aClientWhoseWindowHoldsTheWholeResponseProgressesByReadingItsSocket() throws Exception {
+        try (var socket = tls.getSocketFactory().createSocket()) {
+            socket.setReceiveBufferSize(1 << 16);
+            socket.connect(server.address());
+            socket.getOutputStream().write(callWithLargestWindow());
+            socket.getInputStream().skipNBytes(1 << 20);
+            nanos.addAndGet(Duration.ofHours(1).toNanos());
+            socket.getInputStream().skipNBytes(PART);
+
+            budget.requests().disconnectStalled();
+
+            assertThat(budget.requests().usedBytes()).isPositive();
+            assertThat(budget.requests().disconnects()).isZero();
+        }
+    }
+
+    private static byte[] callWithLargestWindow() throws Http2Exception {
+        ByteBuf head = Unpooled.wrappedBuffer(new byte[256]).clear();
+        var headers =
+                new DefaultHttp2Headers()
+                        .method("POST")
+                        .scheme("https")
+                        .authority("localhost")
+                        .path(ON_LOOP);
+        new DefaultHttp2HeadersEncoder()
+                .encodeHeaders(1, headers.set("content-type", "application/grpc"), head);
+
+        ByteBuf frames = Unpooled.wrappedBuffer(new byte[512]).clear();
+        frames.writeBytes(Http2CodecUtil.connectionPrefaceBuf());
+        Http2CodecUtil.writeFrameHeader(frames, 6, Http2FrameTypes.SETTINGS, new Http2Flags(), 0);
+        frames.writeChar(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE).writeInt(1 << 30);
+        Http2CodecUtil.writeFrameHeader(
+                frames, 4, Http2FrameTypes.WINDOW_UPDATE, new Http2Flags(), 0);
+        frames.writeInt(1 << 30);
+        Http2CodecUtil.writeFrameHeader(
+                frames,
+                head.readableBytes(),
+                Http2FrameTypes.HEADERS,
+                new Http2Flags().endOfHeaders(true),
+                1);
+        frames.writeBytes(head);
+        Http2CodecUtil.writeFrameHeader(
+                frames, 5, Http2FrameTypes.DATA, new Http2Flags().endOfStream(true), 1);
+        return ByteBufUtil.getBytes(frames.writeZero(5));
     }
 
     @ParameterizedTest
