@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -23,7 +24,7 @@ import java.util.function.Supplier;
 /// seven eighths of it, so that those that have begun can finish and small ones never wait for
 /// them. Waiting requests are served in this order: small ones, large ones that grow, then new
 /// large ones; within each group those of the user who holds the least. While any wait, stalled
-/// clients are disconnected.
+/// clients are disconnected, and slow ones of a user who holds more.
 ///
 /// Threads: any. The lock of this object guards the bytes of all reservations.
 public final class RequestPool {
@@ -258,8 +259,7 @@ public final class RequestPool {
                     Collections.min(
                             waiters,
                             Comparator.comparing(Waiter::stage)
-                                    .thenComparingLong(each ->
-                                            bytesByUser.getOrDefault(each.reservation.user, 0L)));
+                                    .thenComparingLong(each -> bytesOfUser(each.reservation)));
             if (!fits(next.stage, next.bytes)) {
                 return;
             }
@@ -275,12 +275,27 @@ public final class RequestPool {
             while (waiter.granted.getCount() > 0 && waiter.endNanos - now() > 0) {
                 disconnectStalledFor(
                         waiter.stage == Stage.SMALL ? STALL_BEFORE_SMALL : STALL_BEFORE_LARGE);
+                slowReaderAbove(waiter).ifPresent(each -> disconnectIfStalled(each, Duration.ZERO));
                 boolean _ = waiter.granted.await(STALL_CHECK_MILLIS, TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException cancelled) {
             Thread.currentThread().interrupt();
         }
         giveUp(waiter);
+    }
+
+    /// Finds a slow response of the user who holds the most, if that is more than the waiter's user
+    /// would hold. Such a user could otherwise keep the pool by reading a little at a time.
+    private synchronized Optional<Reservation> slowReaderAbove(Waiter waiter) {
+        long wanted = bytesOfUser(waiter.reservation) + waiter.bytes;
+        return atClients.stream()
+                .filter(each -> each.isReadFor(STALL_BEFORE_LARGE) && bytesOfUser(each) > wanted)
+                .max(Comparator.comparingLong(this::bytesOfUser))
+                .filter(_ -> waiters.contains(waiter));
+    }
+
+    private long bytesOfUser(Reservation reservation) {
+        return bytesByUser.getOrDefault(reservation.user, 0L);
     }
 
     /// Refuses a request, unless it has been granted.

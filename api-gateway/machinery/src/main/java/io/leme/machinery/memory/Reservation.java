@@ -1,5 +1,7 @@
 package io.leme.machinery.memory;
 
+import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 
 /// The memory of one request.
@@ -26,6 +28,7 @@ public final class Reservation implements AutoCloseable {
     private long spareBytes;
 
     private volatile long clientSinceNanos;
+    private volatile OptionalLong respondedNanos = OptionalLong.empty();
 
     Reservation(RequestPool pool, Runnable disconnect) {
         this.pool = pool;
@@ -106,6 +109,13 @@ public final class Reservation implements AutoCloseable {
         pool.awaitClient(this);
     }
 
+    /// Replaces all charges by that of a response, and waits until the client has read it.
+    public void awaitReader(long held) {
+        settle(held);
+        respondedNanos = OptionalLong.of(pool.now());
+        awaitClient();
+    }
+
     /// The client has sent or read a part, and the wait restarts.
     public void clientProgressed() {
         clientSinceNanos = pool.now();
@@ -141,6 +151,11 @@ public final class Reservation implements AutoCloseable {
     /// Runs long work when few other requests do.
     <T> T inTurn(Supplier<T> work) {
         return pool.inTurn(work);
+    }
+
+    /// Whether [#awaitReader] was called at least so long ago.
+    boolean isReadFor(Duration time) {
+        return respondedNanos.stream().anyMatch(nanos -> pool.now() - nanos >= time.toNanos());
     }
 
     long clientSinceNanos() {

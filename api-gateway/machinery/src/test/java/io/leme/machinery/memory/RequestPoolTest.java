@@ -131,6 +131,36 @@ class RequestPoolTest {
     }
 
     @Test
+    void aUserCannotKeepThePoolByReadingSlowly() {
+        List<Reservation> readers = List.of(reading("flood", 5 * MB), reading("light", 3 * MB));
+        pass(Duration.ofSeconds(2));
+        readers.forEach(Reservation::clientProgressed);
+
+        var waiting = waitFor(holding("jane", 0), 3 * MB);
+        eventually(() -> !disconnected.isEmpty());
+        readers.getFirst().close();
+        waiting.join();
+
+        assertThat(disconnected).containsExactly("flood");
+    }
+
+    @Test
+    void aSlowReaderIsNotCutOffForItsOwnUser() {
+        Reservation stalled = holding("stalled", MB);
+        stalled.awaitClient();
+        Reservation slow = reading("jane", 7 * MB);
+        pass(Duration.ofSeconds(2));
+        slow.clientProgressed();
+
+        var waiting = waitFor(holding("jane", 0), MB);
+        eventually(() -> !disconnected.isEmpty());
+        stalled.close();
+        waiting.join();
+
+        assertThat(disconnected).containsExactly("stalled");
+    }
+
+    @Test
     void aRequestThatHoldsOldObjectsMayFinishUnlessItsClientIsSlow() {
         Reservation deletion = holding("a", MB);
         pass(Duration.ofSeconds(30));
@@ -180,6 +210,12 @@ class RequestPoolTest {
         Reservation reservation = pool.open(() -> disconnected.add(user));
         reservation.assignTo(user);
         reservation.charge(bytes);
+        return reservation;
+    }
+
+    private Reservation reading(String user, long bytes) {
+        Reservation reservation = holding(user, 0);
+        reservation.awaitReader(bytes);
         return reservation;
     }
 

@@ -113,8 +113,7 @@ record ArmeriaCall(
     ///
     /// @return completes when the response has been written, or the client is gone
     CompletableFuture<?> whenSent(long bytes) {
-        memory.settle(bytes);
-        memory.awaitClient();
+        memory.awaitReader(bytes);
         return context.log().whenComplete();
     }
 

@@ -145,8 +145,7 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
         ByteBuf response = Unpooled.wrappedBuffer(pieces.toArray(ByteBuf[]::new));
         pieces.clear();
         if (memory != null && response.readableBytes() > ArmeriaService.SMALL_RESPONSE_BYTES) {
-            memory.settle(CHARGE_WHILE_SENT * response.readableBytes());
-            memory.awaitClient();
+            memory.awaitReader(CHARGE_WHILE_SENT * response.readableBytes());
         }
         return response;
     }
