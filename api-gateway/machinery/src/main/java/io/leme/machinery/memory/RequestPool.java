@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 /// seven eighths of it, so that those that have begun can finish and small ones never wait for
 /// them. Waiting requests are served in this order: small ones, large ones that grow, then new
 /// large ones; within each group those of the user who holds the least. While any wait, stalled
-/// clients are disconnected, and slow ones of a user who holds more.
+/// clients are disconnected, and so are slow readers of other users who together hold more.
 ///
 /// Threads: any. The lock of this object guards the bytes of all reservations.
 public final class RequestPool {
@@ -284,14 +284,26 @@ public final class RequestPool {
         giveUp(waiter);
     }
 
-    /// Finds a slow response of the user who holds the most, if that is more than the waiter's user
-    /// would hold. Such a user could otherwise keep the pool by reading a little at a time.
+    /// Picks a slow response to disconnect for a waiter, because slow readers could otherwise keep
+    /// the whole pool. Their users count together, because one tenant can create many users.
+    ///
+    /// @return that of the heaviest other user; empty unless those users hold more than the
+    ///   waiter's user would
     private synchronized Optional<Reservation> slowReaderAbove(Waiter waiter) {
-        long wanted = bytesOfUser(waiter.reservation) + waiter.bytes;
-        return atClients.stream()
-                .filter(each -> each.isReadFor(STALL_BEFORE_LARGE) && bytesOfUser(each) > wanted)
-                .max(Comparator.comparingLong(this::bytesOfUser))
-                .filter(_ -> waiters.contains(waiter));
+        List<Reservation> slow =
+                atClients.stream()
+                        .filter(each -> each.isReadFor(STALL_BEFORE_LARGE))
+                        .filter(each -> !each.user.equals(waiter.reservation.user))
+                        .toList();
+        long held =
+                slow.stream()
+                        .map(each -> each.user)
+                        .distinct()
+                        .mapToLong(user -> bytesByUser.getOrDefault(user, 0L))
+                        .sum();
+        return waiters.contains(waiter) && held > bytesOfUser(waiter.reservation) + waiter.bytes
+                ? slow.stream().max(Comparator.comparingLong(this::bytesOfUser))
+                : Optional.empty();
     }
 
     private long bytesOfUser(Reservation reservation) {

@@ -145,6 +145,21 @@ class RequestPoolTest {
     }
 
     @Test
+    void manyUsersCannotKeepThePoolByEachReadingALittle() {
+        List<Reservation> readers =
+                List.of(reading("a", 3 * MB), reading("b", 3 * MB), reading("c", 2 * MB));
+        pass(Duration.ofSeconds(2));
+        readers.forEach(Reservation::clientProgressed);
+
+        var waiting = waitFor(holding("jane", 0), 3 * MB);
+        eventually(() -> disconnected.size() == 2);
+        readers.subList(0, 2).forEach(Reservation::close);
+        waiting.join();
+
+        assertThat(disconnected).containsExactlyInAnyOrder("a", "b");
+    }
+
+    @Test
     void aSlowReaderIsNotCutOffForItsOwnUser() {
         Reservation stalled = holding("stalled", MB);
         stalled.awaitClient();
