@@ -217,8 +217,8 @@ public record KeyOperationsRun(CommandLine line) implements BenchCommand {
         runAll(callers);
     }
 
-    /// The Java client gives up its calls to a member that has just started, if that is much slower
-    /// than the others.
+    /// Tolerates calls with an unknown outcome, because the Java client abandons a cold member that
+    /// is much slower than the others.
     private static void runUntimed(Series series) throws Exception {
         try {
             new OperationCycle(series.client, series.tenants, (_, _) -> {}).run();

@@ -36,11 +36,11 @@ public interface LoopCalls {
         /// Whether the client's deadline has passed.
         boolean isLate();
 
-        /// Copies bytes to the end of the future response. They wait outside of the heap, where a
-        /// long list would be copied by each garbage collection.
+        /// Appends bytes to the response. They are kept off the heap, because each young collection
+        /// would copy a long list again.
         void append(ByteBuffer bytes);
 
-        /// @param start of one message with its prefix; the appended bytes are its rest
+        /// @param start gRPC's prefix and the part of the message before the appended bytes
         void respond(byte[] start);
 
         /// @param fields of a response without a message, with its status

@@ -109,7 +109,7 @@ public final class Reservation implements AutoCloseable {
         pool.awaitClient(this);
     }
 
-    /// Replaces all charges by that of a response, and waits until the client has read it.
+    /// Keeps only `held` bytes charged while the client reads the response. Does not block.
     public void awaitReader(long held) {
         settle(held);
         respondedNanos = OptionalLong.of(pool.now());
@@ -153,7 +153,7 @@ public final class Reservation implements AutoCloseable {
         return pool.inTurn(work);
     }
 
-    /// Whether [#awaitReader] was called at least so long ago.
+    /// Whether the client has been reading the response for at least `time`.
     boolean isReadFor(Duration time) {
         return respondedNanos.stream().anyMatch(nanos -> pool.now() - nanos >= time.toNanos());
     }

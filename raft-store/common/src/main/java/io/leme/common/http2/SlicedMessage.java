@@ -5,8 +5,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2FrameWriter;
 import io.netty.handler.codec.http2.Http2RemoteFlowController.FlowControlled;
 
-/// The data of a large response, which reports each slice that the socket has taken. Netty's
-/// encoder would merge the slices, and report once for the client's whole window.
+/// Writes a large response in slices, and reports each one that the socket has taken. Netty's
+/// encoder is not used, because it merges writes and reports them once per flow-control window.
 ///
 /// Belongs to the connection's event loop.
 final class SlicedMessage implements FlowControlled {
@@ -16,7 +16,7 @@ final class SlicedMessage implements FlowControlled {
     private final UnaryFastPath.Call call;
     private final ByteBuf message;
 
-    /// Netty asks for them once more after the message was released.
+    /// Kept apart from the message, because Netty asks for the size after the message is released.
     private int unsentBytes;
 
     SlicedMessage(UnaryFastPath streams, UnaryFastPath.Call call, ByteBuf message) {

@@ -79,7 +79,7 @@ public final class UnaryFastPath {
         /// The stream has ended. Returns false if the response had been sent.
         boolean cancel();
 
-        /// A part of a large response has been sent, or dropped.
+        /// Called when the write of a slice of a large response has ended.
         default void progressed() {}
 
         /// The response has been written.

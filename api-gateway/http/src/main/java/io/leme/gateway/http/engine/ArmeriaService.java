@@ -148,7 +148,8 @@ final class ArmeriaService implements HttpService {
         return PROBES.stream().anyMatch(path::startsWith);
     }
 
-    /// Responses to writes and for one key are complete, so that header and body are sent together.
+    /// Lets Armeria aggregate the response to a write or to a read of one key, because headers and
+    /// body then go out in one write. Ranges are streamed, so that they can report progress.
     @Override
     public ExchangeType exchangeType(RoutingContext context) {
         boolean streams =
@@ -427,8 +428,8 @@ final class ArmeriaService implements HttpService {
         return trailers.build();
     }
 
-    /// Sends a large body in slices, so that a slow client does not count as stalled. Where Armeria
-    /// would join them again (see [#exchangeType]), the whole body is one step of the client.
+    /// Sends a large body in slices, so that a slow client does not count as stalled. Aggregated
+    /// responses (see [#exchangeType]) are sent whole, and report no progress.
     private static HttpResponse response(Reply.Full reply, ArmeriaCall call) {
         List<Message> body = List.of(Message.of(reply.body()));
         HttpHeaders trailers = trailers(reply.fields());

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Threads: see its two interfaces. The lock of this object guards the memory and the pieces.
 final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
-    /// A response counts this many times, because there is less room outside of the heap.
+    /// A response is charged this many times its size, because direct memory is scarcer than heap.
     private static final long CHARGE_WHILE_SENT = 3;
 
     private final LoopCallRouter router;

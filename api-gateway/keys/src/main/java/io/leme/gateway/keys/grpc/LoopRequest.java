@@ -11,7 +11,7 @@ import java.util.function.BiFunction;
 ///
 /// @param rights all that it needs; the first gives it its seat and its metrics
 /// @param bytes the memory that its message takes
-/// @param action gives the response with its prefix, up to what it has appended
+/// @param action returns the framed response, without the bytes that it has appended to the call
 record LoopRequest(
         List<KeyRight> rights,
         long bytes,
