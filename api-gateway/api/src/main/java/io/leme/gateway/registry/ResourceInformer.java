@@ -54,16 +54,6 @@ public final class ResourceInformer implements AutoCloseable {
 
     /// Receives the state of the objects.
     public interface Listener {
-        /// For an informer whose changes are only counted.
-        Listener NONE =
-                new Listener() {
-                    @Override
-                    public void put(NamespacedName name, ObjectNode object) {}
-
-                    @Override
-                    public void remove(NamespacedName name) {}
-                };
-
         /// @param object shared, not to be changed
         void put(NamespacedName name, ObjectNode object);
 

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The calls of callers about whom a gateway has decided before. It has a member in its process,
 /// few seats, and an audit log of the namespace `audited`.
@@ -306,23 +308,32 @@ class KnownCallersOfKeysTest {
                 () -> assertThatThrownBy(() -> alice.kv().range(get("a"))).hasMessage(DENIED));
     }
 
-    @Test
-    void aTokenEndsWithItsServiceAccount() throws Exception {
-        String accounts = "/api/v1/namespaces/" + namespace + "/serviceaccounts";
-        cluster.create(accounts, "{'metadata': {'name': 'app'}}");
+    @ParameterizedTest
+    @ValueSource(strings = {"serviceaccounts", "secrets"})
+    void aTokenEndsAsSoonAsTheGatewayKnowsThatItsAccountOrSecretIsGone(String resource)
+            throws Exception {
+        String objects = "/api/v1/namespaces/" + namespace + "/";
+        cluster.create(objects + "serviceaccounts", "{'metadata': {'name': 'app'}}");
+        cluster.create(objects + "secrets", "{'metadata': {'name': 'app'}}");
         cluster.bind("system:serviceaccount:" + namespace + ":app", namespace, "leme:keys", "get");
+        String bound =
+                """
+                {"spec": {"boundObjectRef": {"apiVersion": "v1", "kind": "Secret", "name": "app"}}}
+                """;
         String token =
-                json(gateway.send("POST", accounts + "/app/token", "{}"))
+                json(gateway.send("POST", objects + "serviceaccounts/app/token", bound))
                         .at("/status/token")
                         .asText();
         var app = new KnownCaller(cluster.channel(gateway, "token", token));
         assertEventually(() -> assertThatCode(app::introduced).doesNotThrowAnyException());
 
-        json(cluster.admin("DELETE", accounts + "/app", ""));
-
+        json(cluster.admin("DELETE", objects + resource + "/app", ""));
         assertEventually(() ->
-                assertThatThrownBy(() -> app.kv().range(get("a")))
-                        .hasMessageStartingWith("UNAUTHENTICATED"));
+                assertThat(gateway.get(objects + resource + "/app?resourceVersion=0").statusCode())
+                        .isEqualTo(404));
+
+        assertThatThrownBy(() -> app.kv().range(get("a")))
+                .hasMessageStartingWith("UNAUTHENTICATED");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.leme.gateway.server;
 
 import io.leme.gateway.admission.ObjectLookup;
+import io.leme.gateway.cache.CachedObjectStores;
 import io.leme.gateway.config.Activity;
 import io.leme.gateway.config.ServerSettings;
 import io.leme.gateway.controller.ResourceQuotaController;
@@ -17,10 +18,10 @@ import io.leme.gateway.keys.space.SpaceContext;
 import io.leme.gateway.keys.store.KeyCalls;
 import io.leme.gateway.registry.CatalogLookup;
 import io.leme.gateway.registry.Resource;
-import io.leme.gateway.registry.ResourceInformer;
 import io.leme.gateway.storage.etcd.GrpcSpaceWatches;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.codec.schema.KindSchemas;
+import io.leme.machinery.meta.GroupResource;
 import io.leme.machinery.meta.GroupVersionResource;
 import io.leme.machinery.meta.ObjectMeta;
 import io.leme.machinery.workqueue.WorkGate;
@@ -93,18 +94,14 @@ record KeyWiring(KeyApi api, Gateways gateways, Optional<LongSupplier> changes) 
                 wiring.access()
                         .authorization()
                         .changes()
-                        .map(roles -> withAccounts(roles, wiring)));
+                        .map(roles -> withTokens(roles, wiring.storage().caches())));
     }
 
-    private static LongSupplier withAccounts(LongSupplier roles, ApiWiring wiring) {
-        ResourceInformer accounts =
-                wiring.context()
-                        .closer()
-                        .add(
-                                ResourceInformer.start(
-                                        core("serviceaccounts", wiring),
-                                        ResourceInformer.Listener.NONE));
-        return () -> roles.getAsLong() + accounts.changes();
+    /// Pods are left out, because their constant changes would end all decisions.
+    private static LongSupplier withTokens(LongSupplier roles, CachedObjectStores caches) {
+        LongSupplier accounts = caches.changeCountOf(new GroupResource("", "serviceaccounts"));
+        LongSupplier secrets = caches.changeCountOf(new GroupResource("", "secrets"));
+        return () -> roles.getAsLong() + accounts.getAsLong() + secrets.getAsLong();
     }
 
     private static Resource core(String plural, ApiWiring wiring) {

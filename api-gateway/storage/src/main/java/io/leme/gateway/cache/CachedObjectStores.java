@@ -123,11 +123,19 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
 
     /// All objects of a small type that can be read, as far as its cache has come.
     public ObjectPage objectsOf(GroupResource type) {
+        return cacheOf(type).all();
+    }
+
+    /// Returns a count that grows when the cache of a built-in type has changed, and never waits.
+    public LongSupplier changeCountOf(GroupResource type) {
+        return cacheOf(type).state()::changeCount;
+    }
+
+    private CachedObjectStore cacheOf(GroupResource type) {
         return opened.stream()
                 .filter(each -> each.resource().equals(type))
                 .findFirst()
-                .orElseThrow()
-                .all();
+                .orElseThrow();
     }
 
     /// The part of each large type that its index has.

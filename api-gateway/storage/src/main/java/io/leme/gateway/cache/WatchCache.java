@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
@@ -57,6 +58,8 @@ final class WatchCache {
 
     /// The revision that the cache had when the store last went back.
     private volatile long lostRevision;
+
+    private final AtomicLong changeCount = new AtomicLong();
 
     WatchCache(StoredType type, CacheSettings settings, ObjectStore below, CacheMemory memory) {
         this.below = below;
@@ -143,6 +146,7 @@ final class WatchCache {
             boolean wasReadable = unreadable().isEmpty();
             history.countReplaced(objects.bytes());
             replaceObjects.run();
+            changeCount.incrementAndGet();
             if (first && follows && lostRevision == 0) {
                 watches.beginAt(revision);
             } else if (!first && follows && wasReadable && unreadable().isEmpty()) {
@@ -188,6 +192,7 @@ final class WatchCache {
 
     private void offer(List<ObjectChange> changes) {
         if (!changes.isEmpty()) {
+            changeCount.incrementAndGet();
             watches.publish(List.copyOf(changes), memory.nanoTime());
             history.shrinkTo(historyLimit);
             advanced.signalAll();
@@ -226,6 +231,11 @@ final class WatchCache {
         } finally {
             lock.unlock();
         }
+    }
+
+    /// Grows with each change and each new list, after readers can see it. Takes no lock.
+    long changeCount() {
+        return changeCount.get();
     }
 
     /// 0 until the first list has been read.

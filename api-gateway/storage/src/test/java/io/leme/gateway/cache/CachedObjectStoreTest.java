@@ -20,6 +20,7 @@ import io.leme.machinery.codec.ApiObject;
 import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.meta.status.ApiStatus;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,19 @@ class CachedObjectStoreTest extends ObjectStoreContract {
 
         deleteFrom(store, red.name());
         assertThat(below.get(red.name(), recent, red)).isEmpty();
+    }
+
+    @Test
+    void theCountOfChangesGrowsWhenADeletionIsVisible() {
+        LongSupplier count = stores.changeCountOf(TYPE.resource());
+        ApiObject red = create("default", "a", "red");
+        store.list(ListQuery.mostRecent(SelectionPredicate.EVERYTHING));
+        long before = count.getAsLong();
+
+        deleteFrom(store, red.name());
+        eventually(() -> count.getAsLong() > before);
+
+        assertThat(store.get(red.name(), new ReadVersion.Any())).isEmpty();
     }
 
     @Test

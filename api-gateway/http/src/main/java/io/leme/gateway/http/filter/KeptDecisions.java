@@ -29,8 +29,8 @@ import java.util.function.LongSupplier;
 ///
 /// Threads: any.
 public final class KeptDecisions {
-    /// Bounds all that ends a decision without a notice: the deletion of what a token is bound to,
-    /// and a change of keys, authorities or flow schemas.
+    /// Bounds all that ends a decision without a notice: the deletion of a token's pod or node, and
+    /// a change of keys, authorities or flow schemas.
     public static final Duration LIFETIME = Duration.ofSeconds(1);
 
     private final HandlerChain.Parts parts;
@@ -39,7 +39,8 @@ public final class KeptDecisions {
     private final LongSupplier changes;
     private final LongSupplier nanoTime;
 
-    /// @param changes counts those of roles, bindings and service accounts, after they take effect
+    /// @param changes counts those of roles, bindings, service accounts and Secrets, after they
+    ///   take effect
     public KeptDecisions(
             HandlerChain.Parts parts,
             Features features,
