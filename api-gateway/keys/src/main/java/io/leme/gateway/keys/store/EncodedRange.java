@@ -72,11 +72,21 @@ public record EncodedRange(long revision, int bytes) {
         public void write(byte[] piece, int offset, int length) throws IOException {
             int skipped = bytes == 0 ? readHeader(piece, offset, length) : 0;
             bytes += length;
-            if (fits && bytes <= MAX_BYTES && room.test(length)) {
-                fields.accept(ByteBuffer.wrap(piece, offset + skipped, length - skipped));
-            } else if (fits) {
+            var rest = ByteBuffer.wrap(piece, offset + skipped, length - skipped);
+            if (fits && !(bytes <= MAX_BYTES && room.test(length) && tryCopy(rest))) {
                 fits = false;
                 full.run();
+            }
+        }
+
+        /// Direct memory can run out in spite of the reservation, because connections use it too.
+        /// The error must not reach the member, whose thread this is.
+        private boolean tryCopy(ByteBuffer piece) {
+            try {
+                fields.accept(piece);
+                return true;
+            } catch (OutOfMemoryError _) {
+                return false;
             }
         }
 

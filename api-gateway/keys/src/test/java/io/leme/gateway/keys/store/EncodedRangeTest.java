@@ -6,8 +6,11 @@ import com.google.protobuf.ByteString;
 import io.leme.wire.rpc.KVGrpc;
 import io.leme.wire.rpc.RangeResponse;
 import io.leme.wire.rpc.ResponseHeader;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.junit.jupiter.api.Test;
 
 class EncodedRangeTest {
@@ -41,12 +44,26 @@ class EncodedRangeTest {
         assertThat(cancellations).hasValue(2);
     }
 
+    @Test
+    void aCopyThatRunsOutOfMemoryCancelsTheResponse() {
+        Consumer<ByteBuffer> failing =
+                _ -> {
+                    throw new OutOfMemoryError("direct buffer memory");
+                };
+
+        assertThat(receive(_ -> true, failing)).isEmpty();
+        assertThat(cancellations).hasValue(1);
+    }
+
     private Optional<EncodedRange> receive(int roomBytes) {
         var left = new AtomicInteger(roomBytes);
-        return EncodedRange.method(
-                        bytes -> left.addAndGet(-bytes) >= 0,
-                        piece -> fields = fields.concat(ByteString.copyFrom(piece)),
-                        cancellations::incrementAndGet)
+        return receive(
+                bytes -> left.addAndGet(-bytes) >= 0,
+                piece -> fields = fields.concat(ByteString.copyFrom(piece)));
+    }
+
+    private Optional<EncodedRange> receive(IntPredicate room, Consumer<ByteBuffer> copy) {
+        return EncodedRange.method(room, copy, cancellations::incrementAndGet)
                 .parseResponse(KVGrpc.getRangeMethod().streamResponse(response.build()));
     }
 }
