@@ -30,7 +30,8 @@ record ArmeriaCall(
         RequestBodyReader body,
         CompletableFuture<HttpResponse> response,
         LongSupplier ageNanos) {
-    private static final long RESET_MILLIS = 200;
+    /// How long the reset of a stalled stream may take, before its connection is closed.
+    static final long RESET_MILLIS = 200;
 
     static ArmeriaCall of(
             ServiceRequestContext context,
@@ -53,7 +54,7 @@ record ArmeriaCall(
                 context,
                 http,
                 memory,
-                new RequestBodyReader(http, memory),
+                new RequestBodyReader(http, memory, StreamWindows.of(context)),
                 response,
                 () -> nanoTime.getAsLong() - arrived);
     }

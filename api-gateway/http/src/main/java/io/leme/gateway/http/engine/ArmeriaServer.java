@@ -148,7 +148,7 @@ public final class ArmeriaServer implements AutoCloseable {
             if (!keys.isServed()) {
                 pipeline.addFirst(new PrefaceDelay(keys));
             }
-            tls.install(pipeline, new KeyTargets(service::serveOnLoop));
+            tls.install(pipeline, new KeyTargets(service::extendHttp2));
         });
         configure(builder, service, eventLoops);
         configure(builder, serving.connections());

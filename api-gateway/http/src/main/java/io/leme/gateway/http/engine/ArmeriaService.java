@@ -177,9 +177,10 @@ final class ArmeriaService implements HttpService {
                 : HttpService.super.as(type);
     }
 
-    /// Adds the path for calls without a thread to a connection that speaks HTTP/2. Only this
-    /// service refuses that protocol, and ends connections by chance.
-    void serveOnLoop(ChannelHandlerContext http2) {
+    /// Adds growing windows and the path for calls without a thread to a connection that speaks
+    /// HTTP/2. Only this service refuses that protocol, and ends connections by chance.
+    void extendHttp2(ChannelHandlerContext http2) {
+        new StreamWindows(http2).install();
         if (settings.connections().tls().http2() && settings.connections().goawayChance() == 0) {
             new LoopCallRouter(
                             http2,

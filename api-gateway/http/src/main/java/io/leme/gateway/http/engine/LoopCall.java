@@ -62,7 +62,7 @@ final class LoopCall implements UnaryFastPath.Call, LoopCalls.Call {
             router.port().drain().leave();
             return false;
         }
-        memory = router.port().memory().open(router::disconnect);
+        memory = router.port().memory().open(() -> router.cutOff(stream));
         request = ByteBufUtil.getBytes(message);
         work.start(request, this);
         return true;

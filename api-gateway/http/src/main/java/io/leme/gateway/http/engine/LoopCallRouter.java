@@ -10,8 +10,11 @@ import io.leme.gateway.http.LoopCalls;
 import io.leme.machinery.memory.RequestPool;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -21,6 +24,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -182,7 +186,16 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
 
     /// @return the bytes that Armeria has consumed
     private int toArmeria(int stream, ByteBuf request, boolean endOfStream) throws Http2Exception {
-        listener.onHeadersRead(connection, stream, unary.takeHeaders(stream), 0, false);
+        Http2Headers headers = unary.takeHeaders(stream);
+        listener.onHeadersRead(
+                connection,
+                stream,
+                headers,
+                0,
+                Http2CodecUtil.DEFAULT_PRIORITY_WEIGHT,
+                false,
+                0,
+                false);
         return listener.onDataRead(connection, stream, request, 0, endOfStream);
     }
 
@@ -193,9 +206,34 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
                         .consumeBytes(armeria.connection().stream(stream), bytes);
     }
 
-    /// Closes the socket below TLS, whose orderly end would queue behind what is not read.
-    void disconnect() {
-        var _ = connection.pipeline().firstContext().close();
+    /// Ends the call of a stalled client. If the client does not read its socket, the reset can't
+    /// be sent; then the socket is closed below TLS, whose orderly end would wait too.
+    void cutOff(Http2Stream stream) {
+        unary.execute(() -> {
+            if (stream.state() == Http2Stream.State.CLOSED) {
+                return;
+            }
+            ChannelFuture reset =
+                    armeria.resetStream(
+                            connection,
+                            stream.id(),
+                            Http2Error.ENHANCE_YOUR_CALM.code(),
+                            connection.newPromise());
+            connection.flush();
+            Runnable closeUnlessReset =
+                    () -> {
+                        if (!reset.isSuccess()) {
+                            var _ = connection.pipeline().firstContext().close();
+                        }
+                    };
+            var _ =
+                    connection
+                            .executor()
+                            .schedule(
+                                    closeUnlessReset,
+                                    ArmeriaCall.RESET_MILLIS,
+                                    TimeUnit.MILLISECONDS);
+        });
     }
 
     UnaryFastPath unary() {

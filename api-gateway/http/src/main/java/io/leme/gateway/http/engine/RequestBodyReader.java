@@ -11,12 +11,14 @@ import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiErrors;
 import io.leme.machinery.meta.status.ApiException;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.Http2CodecUtil;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscriber;
 import org.reactivestreams.Subscription;
@@ -34,11 +36,14 @@ final class RequestBodyReader implements BodyStream {
 
     private final HttpRequest request;
     private final Reservation memory;
+    private final IntConsumer widen;
     private @Nullable CompletableFuture<AggregatedHttpRequest> prefetched;
     private byte @Nullable [] body;
     private @Nullable BodyParts parts;
 
-    RequestBodyReader(HttpRequest request, Reservation memory) {
+    /// @param widen lets the client send so many more bytes at once
+    RequestBodyReader(HttpRequest request, Reservation memory, IntConsumer widen) {
+        this.widen = widen;
         this.request = request;
         this.memory = memory;
     }
@@ -139,6 +144,10 @@ final class RequestBodyReader implements BodyStream {
             if (Math.max(end, announced) <= maxBytes) {
                 if (end > bytes.length) {
                     bytes = grown(bytes, end <= announced ? (int) announced : 2 * end);
+                    if (end < announced && announced > ArmeriaServer.WINDOW_BYTES) {
+                        widen.accept((int) announced);
+                        source.requestAhead((int) announced - end);
+                    }
                 }
                 System.arraycopy(part, 0, bytes, size, part.length);
             }
@@ -180,6 +189,9 @@ final class RequestBodyReader implements BodyStream {
         private volatile @Nullable Throwable failure;
         private volatile boolean complete;
 
+        /// The parts that are requested beyond [#PARTS_AHEAD]; only the reading thread has it.
+        private int prepaid;
+
         private BodyParts() {}
 
         static BodyParts of(HttpRequest request) {
@@ -194,10 +206,18 @@ final class RequestBodyReader implements BodyStream {
             if (failure != null) {
                 throw new ExecutionException(failure);
             }
-            if (!complete) {
+            if (prepaid > 0) {
+                prepaid--;
+            } else if (!complete) {
                 subscription.get().request(1);
             }
             return part.orElse(null);
+        }
+
+        /// Requests the parts of so many bytes at once, because each request wakes the event loop.
+        void requestAhead(int bytes) throws InterruptedException, ExecutionException {
+            prepaid = Math.ceilDiv(bytes, Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE);
+            subscription.get().request(prepaid);
         }
 
         @Override

@@ -4,43 +4,27 @@ import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.common.tls.Identity;
-import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.http.LoopCalls;
 import io.leme.gateway.http.Reply;
 import io.leme.machinery.memory.MemoryBudget;
-import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.PkiDirectory;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
-import io.netty.handler.codec.http2.Http2CodecUtil;
-import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
+import java.io.OutputStream;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -63,15 +47,10 @@ class LargeRepliesTest {
     private final AtomicLong nanos = new AtomicLong();
     private final MemoryBudget budget = new MemoryBudget(16 << 20, nanos::get);
     private ArmeriaServer server;
-    private SSLContext tls;
     private HttpClient client;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
-        Identity own =
-                PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
-                        .identity("server", CertificateProfile.server("leme", List.of("localhost")))
-                        .read();
         LoopCalls onLoop =
                 (path, _) ->
                         switch (path) {
@@ -79,21 +58,16 @@ class LargeRepliesTest {
                             case PASSED_ON -> new AbandonedResponse();
                             default -> null;
                         };
-        server =
-                ArmeriaServer.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new TlsSettings(List.of(own.certificate()), own.key(), List.of(), Map.of()),
-                        ServingSettings.STANDARD,
-                        _ -> Reply.json(200, large),
-                        budget,
-                        new KeyServing(
-                                _ -> false,
-                                new CountDownLatch(0),
-                                new AtomicReference<>(onLoop),
-                                nanos::get));
-        tls = SSLContext.getInstance("TLS");
-        tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
-        client = HttpClient.newBuilder().sslContext(tls).build();
+        var keys =
+                new KeyServing(
+                        _ -> false,
+                        new CountDownLatch(0),
+                        new AtomicReference<>(onLoop),
+                        nanos::get);
+        var patient =
+                new ShutdownSettings(Duration.ZERO, false, Duration.ZERO, Duration.ofMinutes(4));
+        server = TestPort.open(folder, patient, _ -> Reply.json(200, large), budget, keys).server();
+        client = TestPort.client();
     }
 
     @AfterEach
@@ -119,13 +93,11 @@ class LargeRepliesTest {
 
     @Test
     void aClientWhoseWindowHoldsTheWholeResponseProgressesByReadingItsSocket() throws Exception {
-        try (var socket = tls.getSocketFactory().createSocket()) {
-            socket.setReceiveBufferSize(1 << 16);
-            socket.connect(server.address());
-            socket.getOutputStream().write(callWithLargestWindow());
-            socket.getInputStream().skipNBytes(1 << 20);
+        try (RawHttp2 raw = callWithWindow(1 << 30)) {
+            InputStream socket = raw.socket().getInputStream();
+            socket.skipNBytes(1 << 20);
             nanos.addAndGet(Duration.ofHours(1).toNanos());
-            socket.getInputStream().skipNBytes(PART);
+            socket.skipNBytes(PART);
 
             budget.requests().disconnectStalled();
 
@@ -134,34 +106,38 @@ class LargeRepliesTest {
         }
     }
 
-    private static byte[] callWithLargestWindow() throws Http2Exception {
-        ByteBuf head = Unpooled.wrappedBuffer(new byte[256]).clear();
-        var headers =
-                new DefaultHttp2Headers()
-                        .method("POST")
-                        .scheme("https")
-                        .authority("localhost")
-                        .path(ON_LOOP);
-        new DefaultHttp2HeadersEncoder()
-                .encodeHeaders(1, headers.set("content-type", "application/grpc"), head);
+    @Test
+    void aClientThatStopsReadingItsSocketLosesItsConnection() throws Exception {
+        try (RawHttp2 raw = callWithWindow(1 << 30)) {
+            InputStream socket = raw.socket().getInputStream();
+            socket.skipNBytes(1 << 20);
 
-        ByteBuf frames = Unpooled.wrappedBuffer(new byte[512]).clear();
-        frames.writeBytes(Http2CodecUtil.connectionPrefaceBuf());
-        Http2CodecUtil.writeFrameHeader(frames, 6, Http2FrameTypes.SETTINGS, new Http2Flags(), 0);
-        frames.writeChar(Http2CodecUtil.SETTINGS_INITIAL_WINDOW_SIZE).writeInt(1 << 30);
-        Http2CodecUtil.writeFrameHeader(
-                frames, 4, Http2FrameTypes.WINDOW_UPDATE, new Http2Flags(), 0);
-        frames.writeInt(1 << 30);
-        Http2CodecUtil.writeFrameHeader(
-                frames,
-                head.readableBytes(),
-                Http2FrameTypes.HEADERS,
-                new Http2Flags().endOfHeaders(true),
-                1);
-        frames.writeBytes(head);
-        Http2CodecUtil.writeFrameHeader(
-                frames, 5, Http2FrameTypes.DATA, new Http2Flags().endOfStream(true), 1);
-        return ByteBufUtil.getBytes(frames.writeZero(5));
+            awaitCutOff();
+
+            assertThat(socket.transferTo(OutputStream.nullOutputStream())).isLessThan(PART);
+        }
+    }
+
+    @Test
+    void aClientThatStopsReadingOneStreamKeepsItsConnection() throws Exception {
+        try (RawHttp2 raw = callWithWindow(1000)) {
+            raw.next(Http2FrameTypes.DATA);
+
+            awaitCutOff();
+
+            assertThat(raw.next(Http2FrameTypes.RST_STREAM).payload().getInt())
+                    .isEqualTo((int) Http2Error.ENHANCE_YOUR_CALM.code());
+            raw.socket().setSoTimeout(3 * (int) ArmeriaCall.RESET_MILLIS);
+            assertThatThrownBy(() -> raw.next(Http2FrameTypes.DATA))
+                    .isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    private RawHttp2 callWithWindow(int bytes) throws Exception {
+        var raw = RawHttp2.connect(server.address(), bytes);
+        raw.call(1, ON_LOOP);
+        raw.announce(1, 0);
+        return raw;
     }
 
     @ParameterizedTest
@@ -170,13 +146,29 @@ class LargeRepliesTest {
         try (InputStream response = open(path)) {
             response.skipNBytes(PART);
 
-            eventually(() -> {
-                nanos.addAndGet(Duration.ofHours(1).toNanos());
-                budget.requests().disconnectStalled();
-                return budget.requests().usedBytes() == 0;
-            });
+            awaitCutOff();
 
             assertThatThrownBy(response::readAllBytes).isInstanceOf(IOException.class);
+        }
+    }
+
+    private void awaitCutOff() {
+        eventually(() -> {
+            nanos.addAndGet(Duration.ofHours(1).toNanos());
+            budget.requests().disconnectStalled();
+            return budget.requests().usedBytes() == 0;
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ON_LOOP, "/etcdserverpb.KV/Range"})
+    void aShutdownWaitsForTheRestOfAResponse(String path) throws Exception {
+        try (InputStream response = open(path)) {
+            Thread shutdown = Thread.ofPlatform().start(server::close);
+            eventually(() -> shutdown.getState() == Thread.State.TIMED_WAITING);
+
+            assertThat(response.readAllBytes()).hasSize(large.length);
+            shutdown.join();
         }
     }
 
@@ -192,7 +184,7 @@ class LargeRepliesTest {
         var request =
                 HttpRequest.newBuilder(
                                 URI.create(
-                                        "https://localhost:" + server.address().getPort() + path))
+                                        "https://127.0.0.1:" + server.address().getPort() + path))
                         .header("content-type", "application/grpc")
                         .POST(HttpRequest.BodyPublishers.ofByteArray(new byte[5]));
         var response = client.send(request.build(), HttpResponse.BodyHandlers.ofInputStream());

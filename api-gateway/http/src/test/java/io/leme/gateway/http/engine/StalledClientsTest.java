@@ -5,8 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.leme.common.tls.Identity;
-import io.leme.gateway.config.ServingSettings;
+import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.http.Exchange;
 import io.leme.gateway.http.Message;
 import io.leme.gateway.http.Reply;
@@ -15,12 +14,7 @@ import io.leme.machinery.memory.MemoryBudget;
 import io.leme.machinery.memory.RequestMemory;
 import io.leme.machinery.memory.Reservation;
 import io.leme.machinery.meta.status.ApiException;
-import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.PkiDirectory;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -29,11 +23,8 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -66,20 +57,15 @@ class StalledClientsTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        Identity own =
-                PkiDirectory.open(folder, Clock.systemUTC(), new SecureRandom())
-                        .identity("server", CertificateProfile.server("leme", List.of("localhost")))
-                        .read();
         server =
-                ArmeriaServer.start(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        new TlsSettings(List.of(own.certificate()), own.key(), List.of(), Map.of()),
-                        ServingSettings.STANDARD,
-                        this::answer,
-                        budget,
-                        KeyServing.NONE);
-        tls = SSLContext.getInstance("TLS");
-        tls.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
+                TestPort.open(
+                                folder,
+                                ShutdownSettings.AT_ONCE,
+                                this::answer,
+                                budget,
+                                KeyServing.NONE)
+                        .server();
+        tls = TestPort.context();
     }
 
     @BeforeEach
@@ -228,7 +214,7 @@ class StalledClientsTest {
 
     private HttpRequest.Builder to(String path) {
         return HttpRequest.newBuilder(
-                URI.create("https://localhost:" + server.address().getPort() + path));
+                URI.create("https://127.0.0.1:" + server.address().getPort() + path));
     }
 
     private Socket sending(String request) throws IOException {

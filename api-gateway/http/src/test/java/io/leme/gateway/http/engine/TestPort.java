@@ -64,25 +64,55 @@ record TestPort(ArmeriaServer server) implements AutoCloseable {
             Handler handler,
             KeyServing keys)
             throws IOException {
-        var serving =
-                new ServingSettings(
-                        connections,
-                        RequestLimits.STANDARD,
-                        shutdown,
-                        BrowserSettings.NONE,
-                        Optional.empty(),
-                        OptionalInt.empty(),
-                        Duration.ZERO,
-                        false);
+        return open(
+                port,
+                tls,
+                serving(connections, shutdown),
+                handler,
+                MemoryBudget.ofHeap(System::nanoTime),
+                keys);
+    }
+
+    /// A port with standard settings and its own certificate.
+    static TestPort open(
+            Path folder,
+            ShutdownSettings shutdown,
+            Handler handler,
+            MemoryBudget budget,
+            KeyServing keys)
+            throws IOException {
+        return open(
+                0,
+                tls(folder, Map.of()),
+                serving(ConnectionSettings.STANDARD, shutdown),
+                handler,
+                budget,
+                keys);
+    }
+
+    private static TestPort open(
+            int port,
+            TlsSettings tls,
+            ServingSettings serving,
+            Handler handler,
+            MemoryBudget budget,
+            KeyServing keys)
+            throws IOException {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        return new TestPort(
-                ArmeriaServer.start(
-                        address,
-                        tls,
-                        serving,
-                        handler,
-                        MemoryBudget.ofHeap(System::nanoTime),
-                        keys));
+        return new TestPort(ArmeriaServer.start(address, tls, serving, handler, budget, keys));
+    }
+
+    private static ServingSettings serving(
+            ConnectionSettings connections, ShutdownSettings shutdown) {
+        return new ServingSettings(
+                connections,
+                RequestLimits.STANDARD,
+                shutdown,
+                BrowserSettings.NONE,
+                Optional.empty(),
+                OptionalInt.empty(),
+                Duration.ZERO,
+                false);
     }
 
     static Identity identity(Path folder, String name) {
