@@ -2,7 +2,7 @@ package io.leme.store.base;
 
 /// Divides the heap that a member may use among its caches and queues. Members may have different
 /// budgets, so no part decides the result of a command that is in the log.
-public record StoreBudget(long totalBytes) {
+public record StoreBudget(long totalBytes, boolean besideGateway) {
     /// The system property that is true when a gateway runs in the same process.
     public static final String SHARED_HEAP = "leme.store.sharedHeap";
 
@@ -11,12 +11,19 @@ public record StoreBudget(long totalBytes) {
     /// Three quarters of the heap, or the sixth that a gateway leaves.
     public static StoreBudget ofHeap() {
         long heap = Runtime.getRuntime().maxMemory();
-        return new StoreBudget(Boolean.getBoolean(SHARED_HEAP) ? heap / 6 : heap / 4 * 3);
+        boolean shared = Boolean.getBoolean(SHARED_HEAP);
+        return new StoreBudget(shared ? heap / 6 : heap / 4 * 3, shared);
     }
 
-    /// For each of the two caches of rows.
+    /// The unit of the caches and buffers of rows.
     public long cacheBytes() {
         return Math.max(2 * MEBIBYTE, totalBytes / 12);
+    }
+
+    /// For the latest versions of keys. Beside a gateway they get most of the share of connections
+    /// too, because clients connect to the gateway.
+    public long latestVersionBytes() {
+        return Math.max(cacheBytes(), besideGateway ? totalBytes / 4 : 0);
     }
 
     /// For each of up to three memtables.

@@ -83,7 +83,8 @@ class RatisSettingsFactoryTest {
     })
     void entriesAreAsLargeAsRequestsIfTheMemoryAllows(int request, long budget, int entry) {
         int bytes =
-                RatisSettingsFactory.maxEntryBytes(request << 20, new StoreBudget(budget << 20));
+                RatisSettingsFactory.maxEntryBytes(
+                        request << 20, new StoreBudget(budget << 20, false));
 
         assertThat(bytes).isEqualTo((entry << 20) + (entry == request ? 4096 : 0));
     }

@@ -108,7 +108,7 @@ class ConnectionLimitTest {
     void theLimitFollowsTheBudgetAndTheFileDescriptors(
             long megabytes, long files, long connections) {
         assertThat(
-                        ConnectionLimit.of(new StoreBudget(megabytes << 20), files)
+                        ConnectionLimit.of(new StoreBudget(megabytes << 20, false), files)
                                 .connections()
                                 .limit())
                 .isEqualTo(connections);

@@ -41,7 +41,8 @@ public final class LatestVersionCache {
 
     /// A cache of its part of the member's budget, and at most 128 MiB.
     public static LatestVersionCache sizedForHeap() {
-        return new LatestVersionCache(Math.min(128L << 20, StoreBudget.ofHeap().cacheBytes()));
+        return new LatestVersionCache(
+                Math.min(128L << 20, StoreBudget.ofHeap().latestVersionBytes()));
     }
 
     /// @param withValue whether a row without its separate value is not enough

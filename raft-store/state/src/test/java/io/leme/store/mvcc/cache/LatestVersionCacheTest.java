@@ -3,8 +3,10 @@ package io.leme.store.mvcc.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.store.base.Bytes;
+import io.leme.store.base.StoreBudget;
 import io.leme.store.mvcc.revision.StoredVersion;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class LatestVersionCacheTest {
@@ -27,6 +29,22 @@ class LatestVersionCacheTest {
             cache.put(KEY, next.toRow());
             assertThat(cache.get(KEY, null)).isEqualTo(next);
         }
+    }
+
+    @Test
+    void aMemberBesideAGatewayWithTheDefaultHeapKeepsAHundredThousandSmallKeys() {
+        var budget = new StoreBudget((1280L << 20) / 6, true);
+        var ofMachine = new LatestVersionCache(budget.latestVersionBytes());
+        var version = new StoredVersion(2, 0, 1, 2, 0, Bytes.wrap(new byte[256]));
+        List<Bytes> keys =
+                IntStream.range(0, 100_000)
+                        .mapToObj(i -> Bytes.utf8("%080d".formatted(i)))
+                        .toList();
+
+        keys.forEach(key -> ofMachine.put(key, version.toRow()));
+
+        assertThat(keys.stream().filter(key -> !ofMachine.contains(key, false)).count())
+                .isLessThan(1000);
     }
 
     @Test
