@@ -56,10 +56,13 @@ record StagesCommand(CommandLine line) implements BenchCommand {
         Map<PathStage, StageCost> costs = new EnumMap<>(PathStage.class);
         try {
             for (PathStage stage : stages) {
-                System.err.printf(
-                        "JMH %d/%d, %s: %s%n",
-                        costs.size() + 1, stages.size(), stage, stage.description());
-                costs.put(stage, runner.measure(stage));
+                if (!costs.containsKey(stage)) {
+                    System.err.printf(
+                            "JMH %d/%d, %s: %s%n",
+                            costs.size() + 1, stages.size(), stage, stage.description());
+                    costs.putAll(runner.measure(stage));
+                    costs.keySet().retainAll(stages);
+                }
             }
         } catch (InterruptedException stopped) {
             // JMH leaves its JVM running, which would write to the directory during its deletion.

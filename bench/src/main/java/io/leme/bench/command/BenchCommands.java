@@ -376,13 +376,13 @@ public final class BenchCommands {
 
     private static final String STAGES =
             """
-            Runs JMH for about six minutes, from the gateway's decoding of a pod to the
+            Runs JMH for about ten minutes, from the gateway's decoding of a pod to the
             delivery of its event. Writes time and allocation to stages.txt and stages.json.
             $ leme bench stages --baseline leme-bench-stages/stages.json
             * --baseline FILE  Compare with the stages.json of an earlier run.
-            * --stages LIST  Any of decode, update, patch, encode, key-put, key-port,
-                key-rest-put, key-members, parse, envelope, log, apply, sweep, match, fan-out,
-                cache, deliver (default: all).
+            * --stages LIST  Any of decode, update, patch, encode, key-put, key-rest-put,
+                key-port, key-members, key-jvm, parse, envelope, log, apply, sweep, match,
+                fan-out, cache, deliver (default: all).
             --duration DURATION = 5s  Length of the measurement of each stage.
             --warm-up DURATION = 7s  Unmeasured time before it.
             * --output-dir --output DIR = leme-bench-stages  Directory for the results.

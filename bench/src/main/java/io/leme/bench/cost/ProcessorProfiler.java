@@ -1,7 +1,7 @@
 package io.leme.bench.cost;
 
+import java.time.Duration;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -11,42 +11,70 @@ import org.openjdk.jmh.results.AggregationPolicy;
 import org.openjdk.jmh.results.IterationResult;
 import org.openjdk.jmh.results.ScalarResult;
 
-/// Measures the processor time of one operation of a JMH benchmark whose work is spread over
-/// threads. It leaves out the compilers and the client, and needs Linux.
+/// Divides the processor time of the machines that a JMH benchmark has started among their threads,
+/// for one operation. Needs Linux.
 public final class ProcessorProfiler implements InternalProfiler {
-    public static final String MICROS = "processor";
+    /// The gateway's event loops, and the carriers of its virtual threads.
+    private static final String OF_PORT = "http-|ForkJoinPool-";
 
-    /// The name prefix of the client's threads.
-    public static final String CLIENT_THREAD = "bench-client";
+    private static final String OF_JVM = "C[12] Compiler|GC Thread|G1 |VM ";
+    private static final Pattern PORT = Pattern.compile("(" + OF_PORT + ").*");
+    private static final Pattern MEMBER = Pattern.compile("(?!" + OF_PORT + "|" + OF_JVM + ").*");
 
-    private static final Pattern COUNTED =
-            Pattern.compile("(?!C[12] Compiler|" + CLIENT_THREAD + ").*");
+    private ThreadTimes threadsBefore = new ThreadTimes(Map.of());
+    private long nanosBefore;
 
-    private ThreadTimes before = new ThreadTimes(Map.of());
+    /// The parts add up to the time of the processes. Their names label JMH's results.
+    public enum Part {
+        PORT,
+        MEMBERS,
+        /// Also has the threads that end during an iteration, which are mostly compilers.
+        JVM
+    }
 
     @Override
     public String getDescription() {
-        return "processor time without the compilers and the client";
+        return "processor time of the machines, by their threads";
     }
 
     @Override
     public void beforeIteration(BenchmarkParams benchmark, IterationParams iteration) {
-        before = now();
+        threadsBefore = threads();
+        nanosBefore = processNanos();
     }
 
     @Override
     public Collection<ScalarResult> afterIteration(
             BenchmarkParams benchmark, IterationParams iteration, IterationResult result) {
-        double micros = now().since(before).nanos(COUNTED).sum() / 1e3;
-        return List.of(
-                new ScalarResult(
-                        MICROS,
-                        micros / result.getMetadata().getAllOps(),
-                        "us/op",
-                        AggregationPolicy.AVG));
+        long operations = result.getMetadata().getAllOps();
+        return divide(threads().since(threadsBefore), processNanos() - nanosBefore)
+                .entrySet()
+                .stream()
+                .map(part ->
+                        new ScalarResult(
+                                part.getKey().name(),
+                                part.getValue() / 1e3 / operations,
+                                "us/op",
+                                AggregationPolicy.AVG))
+                .toList();
     }
 
-    private static ThreadTimes now() {
-        return ThreadTimes.read(List.of(ProcessHandle.current().pid()));
+    static Map<Part, Long> divide(ThreadTimes spent, long processNanos) {
+        long port = spent.nanos(PORT).sum();
+        long members = spent.nanos(MEMBER).sum();
+        return Map.of(
+                Part.PORT, port, Part.MEMBERS, members, Part.JVM, processNanos - port - members);
+    }
+
+    private static ThreadTimes threads() {
+        return ThreadTimes.read(
+                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList());
+    }
+
+    private static long processNanos() {
+        return ProcessHandle.current()
+                .descendants()
+                .mapToLong(each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
+                .sum();
     }
 }

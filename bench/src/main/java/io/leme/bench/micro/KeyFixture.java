@@ -1,20 +1,12 @@
 package io.leme.bench.micro;
 
 import io.leme.common.lifecycle.Closer;
-import io.leme.common.tls.Identity;
 import io.leme.gateway.audit.AuditTrail;
 import io.leme.gateway.authn.AuthenticationResult;
 import io.leme.gateway.authz.PrivilegedGroupAuthorizer;
-import io.leme.gateway.config.BrowserSettings;
-import io.leme.gateway.config.ConnectionSettings;
 import io.leme.gateway.config.RequestLimits;
-import io.leme.gateway.config.ServingSettings;
-import io.leme.gateway.config.ShutdownSettings;
 import io.leme.gateway.flow.FlowControl;
 import io.leme.gateway.http.Reply;
-import io.leme.gateway.http.engine.ArmeriaServer;
-import io.leme.gateway.http.engine.KeyServing;
-import io.leme.gateway.http.engine.TlsSettings;
 import io.leme.gateway.http.filter.HandlerChain;
 import io.leme.gateway.http.filter.KeptDecisions;
 import io.leme.gateway.http.filter.RequestDeadlineFilter;
@@ -30,35 +22,20 @@ import io.leme.gateway.telemetry.RequestMetrics;
 import io.leme.machinery.codec.ProtobufWriter;
 import io.leme.machinery.meta.User;
 import io.leme.machinery.meta.release.Features;
-import io.leme.machinery.pki.CertificateProfile;
-import io.leme.machinery.pki.PkiDirectory;
 import io.leme.machinery.workqueue.WorkGate;
-import java.io.File;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicReference;
 
-/// The gateway's port, filters and key spaces, on an [EchoStore]. Every caller is one user, who may
-/// do everything.
+/// The gateway's filters and key spaces, on an [EchoStore]. Every caller is one user, who may do
+/// everything.
 final class KeyFixture {
     final KeyApi.Port keys;
-    final int port;
-    final File authority;
 
-    KeyFixture(Closer closer) throws IOException, InterruptedException {
-        // Armeria would mistake the relocated Netty of Ratis for a second one.
-        System.setProperty("com.linecorp.armeria.warnNettyVersions", "false");
+    KeyFixture(Closer closer) throws InterruptedException {
         var parts = new GatewayParts(Set.of("Namespace"), closer);
         var store = EchoStore.start(closer);
         var context =
@@ -102,13 +79,6 @@ final class KeyFixture {
                                                 () -> 0,
                                                 System::nanoTime)),
                                 each -> each);
-        PkiDirectory pki =
-                PkiDirectory.open(
-                        Microbenchmark.directory(closer),
-                        InstantSource.system(),
-                        new SecureRandom());
-        authority = pki.authorityCertificate().toFile();
-        port = closer.add(serve(pki, keys, parts)).address().getPort();
     }
 
     private static HandlerChain.Parts access(
@@ -129,32 +99,5 @@ final class KeyFixture {
                 AuditTrail.NONE,
                 closer.add(new RequestDeadlineFilter(limits, System::nanoTime)),
                 InstantSource.system());
-    }
-
-    private static ArmeriaServer serve(PkiDirectory pki, KeyApi.Port keys, GatewayParts parts)
-            throws IOException, InterruptedException {
-        Identity identity =
-                pki.issue(
-                        CertificateProfile.server("bench", List.of("127.0.0.1")),
-                        Duration.ofDays(1));
-        return ArmeriaServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                new TlsSettings(identity.chain(), identity.key(), List.of(), Map.of()),
-                new ServingSettings(
-                        ConnectionSettings.STANDARD,
-                        RequestLimits.STANDARD,
-                        ShutdownSettings.AT_ONCE,
-                        BrowserSettings.NONE,
-                        Optional.empty(),
-                        OptionalInt.empty(),
-                        Duration.ZERO,
-                        false),
-                keys.handler(),
-                parts.memory,
-                new KeyServing(
-                        KeyApi::isFor,
-                        new CountDownLatch(0),
-                        new AtomicReference<>(keys.calls()),
-                        System::nanoTime));
     }
 }

@@ -1,12 +1,13 @@
 package io.leme.bench.stages;
 
+import io.leme.bench.cost.ProcessorProfiler;
 import io.leme.bench.micro.ApplyPutBenchmark;
 import io.leme.bench.micro.EnvelopeCodecBenchmark;
 import io.leme.bench.micro.GatewayBenchmark;
 import io.leme.bench.micro.KeyBenchmark;
 import io.leme.bench.micro.LogWriteBenchmark;
+import io.leme.bench.micro.MachinePutBenchmark;
 import io.leme.bench.micro.PodWriteBenchmark;
-import io.leme.bench.micro.ReplicatedPutBenchmark;
 import io.leme.bench.micro.RequestParseBenchmark;
 import io.leme.bench.micro.SweepBenchmark;
 import io.leme.bench.micro.WatchCacheBenchmark;
@@ -25,9 +26,10 @@ public enum PathStage {
     PATCH(PodWriteBenchmark.class, "patch", "does both for a patch instead"),
     ENCODE(PodWriteBenchmark.class, "encode", "encodes the pod for storage"),
     KEY_PUT(KeyBenchmark.class, "grpcPut", "forwards the put of a key instead"),
-    KEY_PORT(KeyBenchmark.class, "throughPort", "does that with TLS and HTTP/2"),
     KEY_REST_PUT(KeyBenchmark.class, "restPut", "does that for REST, with all filters"),
-    KEY_MEMBERS(ReplicatedPutBenchmark.class, "put", "does all the rest, on three members"),
+    KEY_PORT(MachinePutBenchmark.class, "put", "serve a put of 256 B, with TLS and HTTP/2"),
+    KEY_MEMBERS(MachinePutBenchmark.class, "put", "replicate, apply and store it"),
+    KEY_JVM(MachinePutBenchmark.class, "put", "compile, and collect garbage"),
     PARSE(RequestParseBenchmark.class, "parse", "parses and checks the put"),
     ENVELOPE(EnvelopeCodecBenchmark.class, "encode", "encodes it for the log"),
     LOG(LogWriteBenchmark.class, "write", "writes and syncs the entry"),
@@ -56,10 +58,11 @@ public enum PathStage {
         ChainedOptionsBuilder options =
                 new OptionsBuilder()
                         .include(Pattern.quote(benchmark.getName() + "." + method) + "$")
-                        .param("valueBytes", VALUE_BYTES);
+                        .param("valueBytes", isPartOfKeyPut() ? "256" : VALUE_BYTES);
         return switch (this) {
             case DECODE, UPDATE, PATCH, ENCODE, PARSE, CACHE, DELIVER -> options;
-            case KEY_PUT, KEY_PORT, KEY_REST_PUT, KEY_MEMBERS -> options;
+            case KEY_PUT, KEY_REST_PUT -> options;
+            case KEY_PORT, KEY_MEMBERS, KEY_JVM -> options;
             case ENVELOPE -> options.operationsPerInvocation(1);
             case LOG -> options.param("entryBytes", VALUE_BYTES).param("zeros", "OF_SMALL");
             case APPLY -> options.operationsPerInvocation(1).param("stamping", "TIME_AND_AUTHOR");
@@ -69,10 +72,18 @@ public enum PathStage {
         };
     }
 
-    /// Whether it is one of the stages that make up the put of a key. They work on several threads,
-    /// so their time is processor time.
+    /// Whether it is one of the stages that make up the put of a key. One run of three machines
+    /// measures them all, in processor time.
     public boolean isPartOfKeyPut() {
-        return this == KEY_PORT || this == KEY_MEMBERS;
+        return benchmark == MachinePutBenchmark.class;
+    }
+
+    static PathStage of(ProcessorProfiler.Part part) {
+        return switch (part) {
+            case PORT -> KEY_PORT;
+            case MEMBERS -> KEY_MEMBERS;
+            case JVM -> KEY_JVM;
+        };
     }
 
     boolean isInGateway() {
@@ -81,7 +92,7 @@ public enum PathStage {
     }
 
     public String description() {
-        return (isInGateway() ? "gateway " : "store ") + work;
+        return (isPartOfKeyPut() ? "machines " : isInGateway() ? "gateway " : "store ") + work;
     }
 
     @Override

@@ -29,10 +29,12 @@ public record StageResults(String machine, Map<PathStage, StageCost> costs) {
     /// The time and the allocation of one operation of a stage.
     ///
     /// @param errorMicros half the width of the time's 99.9% confidence interval
-    public record StageCost(double micros, double errorMicros, double allocatedBytes) {
+    /// @param allocatedBytes null if the stage runs in other processes
+    public record StageCost(double micros, double errorMicros, @Nullable Double allocatedBytes) {
         public StageCost {
-            if (!(micros > 0 && errorMicros >= 0 && allocatedBytes >= 0)
-                    || Double.isInfinite(micros + errorMicros + allocatedBytes)) {
+            double bytes = allocatedBytes == null ? 0 : allocatedBytes;
+            if (!(micros > 0 && errorMicros >= 0 && bytes >= 0)
+                    || Double.isInfinite(micros + errorMicros + bytes)) {
                 throw new IllegalArgumentException(
                         "a time or an allocation is missing or out of range");
             }
@@ -43,7 +45,9 @@ public record StageResults(String machine, Map<PathStage, StageCost> costs) {
         }
 
         private String bytes() {
-            return String.format(Locale.ROOT, "%,.0f", allocatedBytes);
+            return allocatedBytes == null
+                    ? "-"
+                    : String.format(Locale.ROOT, "%,.0f", allocatedBytes);
         }
     }
 
@@ -70,7 +74,8 @@ public record StageResults(String machine, Map<PathStage, StageCost> costs) {
             if (!cost.isMissingNode()) {
                 double micros = number(cost, "micros");
                 double error = number(cost, "errorMicros");
-                costs.put(stage, new StageCost(micros, error, number(cost, "allocatedBytes")));
+                Double bytes = stage.isPartOfKeyPut() ? null : number(cost, "allocatedBytes");
+                costs.put(stage, new StageCost(micros, error, bytes));
             }
         }
         if (costs.isEmpty()) {
@@ -124,10 +129,15 @@ public record StageResults(String machine, Map<PathStage, StageCost> costs) {
         }
         boolean overlap = Math.abs(now.micros - old.micros) <= now.errorMicros + old.errorMicros;
         long percent = Math.round(100 * (now.micros / old.micros - 1));
-        long bytes = Math.round(now.allocatedBytes - old.allocatedBytes);
         String time =
                 String.format(Locale.ROOT, "%+d%%%s", percent, overlap ? " (within error)" : "");
-        String allocation = String.format(Locale.ROOT, "%+,d B", bytes);
+        String allocation =
+                now.allocatedBytes == null || old.allocatedBytes == null
+                        ? "-"
+                        : String.format(
+                                Locale.ROOT,
+                                "%+,d B",
+                                Math.round(now.allocatedBytes - old.allocatedBytes));
         return List.of(stage.toString(), old.time(), time, old.bytes(), allocation);
     }
 }

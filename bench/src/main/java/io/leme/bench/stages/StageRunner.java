@@ -1,6 +1,9 @@
 package io.leme.bench.stages;
 
+import static java.util.stream.Collectors.toMap;
+
 import io.leme.bench.cost.ProcessorProfiler;
+import io.leme.bench.cost.ProcessorProfiler.Part;
 import io.leme.bench.stages.StageResults.StageCost;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -8,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -33,18 +37,25 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
     private static final int ITERATIONS = 10;
     private static final double CONFIDENCE = 0.999;
 
-    /// Multiplies the warm-up of stages with sockets, because they have more code to compile.
-    private static final int LONG_WARM_UP = 8;
+    /// Multiply the warm-up and the duration for machines, which compile for minutes, and flush in
+    /// bursts.
+    private static final int MACHINES_WARM_UP = 25;
+
+    private static final int MACHINES_DURATION = 6;
 
     private static final Pattern COLLECTOR =
             Pattern.compile("-XX:[+]Use(Serial|Parallel|G1|Z|Shenandoah)GC");
 
-    /// JMH interrupts an iteration that is this late.
-    private static final Duration GRACE = Duration.ofMinutes(1);
+    /// JMH interrupts an iteration that is this late. The first one includes the setup.
+    private static final Duration GRACE = Duration.ofMinutes(5);
 
-    public StageCost measure(PathStage stage) throws IOException, InterruptedException {
+    /// @return the cost of this stage, and of those that share its run
+    public Map<PathStage, StageCost> measure(PathStage stage)
+            throws IOException, InterruptedException {
         Path log = logs.resolve(stage + ".log");
-        Duration ownWarmUp = warmUp.multipliedBy(stage.isPartOfKeyPut() ? LONG_WARM_UP : 1);
+        Duration ownWarmUp = warmUp.multipliedBy(stage.isPartOfKeyPut() ? MACHINES_WARM_UP : 1);
+        Duration ownDuration =
+                duration.multipliedBy(stage.isPartOfKeyPut() ? MACHINES_DURATION : 1);
         ChainedOptionsBuilder options =
                 stage.options()
                         .mode(Mode.AverageTime)
@@ -52,24 +63,25 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
                         .warmupIterations(warmUp.isZero() ? 0 : WARM_UP_ITERATIONS)
                         .warmupTime(time(ownWarmUp.dividedBy(WARM_UP_ITERATIONS)))
                         .measurementIterations(ITERATIONS)
-                        .measurementTime(time(duration.dividedBy(ITERATIONS)))
-                        .timeout(time(GRACE.plus(ownWarmUp).plus(duration)))
+                        .measurementTime(time(ownDuration.dividedBy(ITERATIONS)))
+                        .timeout(time(GRACE.plus(ownWarmUp).plus(ownDuration)))
                         .jvmArgsPrepend(heapOptions(stage))
                         .jvmArgsAppend("-Djava.io.tmpdir=" + data)
-                        .addProfiler(GCProfiler.class)
+                        .addProfiler(
+                                stage.isPartOfKeyPut() ? ProcessorProfiler.class : GCProfiler.class)
                         .shouldFailOnError(true)
                         .output(log.toString());
-        if (stage.isPartOfKeyPut()) {
-            options.addProfiler(ProcessorProfiler.class);
-        }
         try {
             RunResult run = new Runner(options.build()).runSingle();
-            Statistics time =
-                    stage.isPartOfKeyPut()
-                            ? processorTime(run)
-                            : run.getPrimaryResult().getStatistics();
-            return new StageCost(
-                    time.getMean(), time.getMeanErrorAt(CONFIDENCE), allocatedBytes(run));
+            return stage.isPartOfKeyPut()
+                    ? Stream.of(Part.values())
+                            .collect(
+                                    toMap(
+                                            PathStage::of,
+                                            part -> cost(processorTime(run, part), null)))
+                    : Map.of(
+                            stage,
+                            cost(run.getPrimaryResult().getStatistics(), allocatedBytes(run)));
         } catch (RunnerException | IllegalStateException failure) {
             if (isInterruption(failure)) {
                 throw new InterruptedException("the stage " + stage + " was interrupted");
@@ -78,6 +90,10 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
                     "the stage %s failed (see %s): %s".formatted(stage, log, failure.getMessage()),
                     failure);
         }
+    }
+
+    private static StageCost cost(Statistics time, @Nullable Double allocatedBytes) {
+        return new StageCost(time.getMean(), time.getMeanErrorAt(CONFIDENCE), allocatedBytes);
     }
 
     /// JMH passes an interruption on as a cause or as suppressed, depending on where it waited.
@@ -100,12 +116,12 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
         return options.toArray(String[]::new);
     }
 
-    /// Leaves out the last iteration, because the teardown has ended its threads.
-    private static Statistics processorTime(RunResult run) {
+    /// Leaves out the last iteration, because the teardown has ended the machines.
+    private static Statistics processorTime(RunResult run, Part part) {
         return new ListStatistics(
                 run.getAggregatedResult().getIterationResults().stream()
                         .limit(ITERATIONS - 1)
-                        .map(each -> each.getSecondaryResults().get(ProcessorProfiler.MICROS))
+                        .map(each -> each.getSecondaryResults().get(part.name()))
                         .mapToDouble(each -> Objects.requireNonNull(each).getScore())
                         .toArray());
     }

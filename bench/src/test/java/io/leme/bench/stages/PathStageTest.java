@@ -51,6 +51,6 @@ final class PathStageTest {
             throws Exception {
         var runner = new StageRunner(Duration.ofMillis(300), Duration.ofMillis(100), root, root);
 
-        assertThat(runner.measure(stage).allocatedBytes()).isBetween(minBytes, maxBytes);
+        assertThat(runner.measure(stage).get(stage).allocatedBytes()).isBetween(minBytes, maxBytes);
     }
 }

@@ -16,14 +16,23 @@ final class StageResultsTest {
                     "old",
                     Map.of(
                             PathStage.FAN_OUT,
-                            new StageCost(10, 1, 100),
+                            new StageCost(10, 1, 100.0),
                             PathStage.DECODE,
-                            new StageCost(20, 1, 5000)));
+                            new StageCost(20, 1, 5000.0)));
 
     @Test
     void readsWhatItWrites(@TempDir Path root) throws IOException {
         assertThat(StageResults.read(Files.writeString(root.resolve("file"), EARLIER.json())))
                 .isEqualTo(EARLIER);
+    }
+
+    @Test
+    void aStageOfMachinesHasNoAllocation(@TempDir Path root) throws IOException {
+        var results = new StageResults("", Map.of(PathStage.KEY_JVM, new StageCost(5, 1, null)));
+
+        var read = StageResults.read(Files.writeString(root.resolve("file"), results.json()));
+
+        assertThat(results.changesSince(read)).containsPattern("error\\) +- +-");
     }
 
     @Test
@@ -41,11 +50,11 @@ final class StageResultsTest {
                         "new",
                         Map.of(
                                 PathStage.FAN_OUT,
-                                new StageCost(12, 1, 164),
+                                new StageCost(12, 1, 164.0),
                                 PathStage.LOG,
-                                new StageCost(1, 0, 0),
+                                new StageCost(1, 0, 0.0),
                                 PathStage.DECODE,
-                                new StageCost(15, 1, 3000)));
+                                new StageCost(15, 1, 3000.0)));
 
         assertThat(now.changesSince(EARLIER))
                 .isEqualToNormalizingWhitespace(
@@ -60,17 +69,19 @@ final class StageResultsTest {
 
     @Test
     void addsUpTheStagesOfAKeysPutOnlyIfItHasAll() {
-        var port = new StageCost(20, 1, 100);
+        var port = new StageCost(20, 1, null);
         var all =
                 Map.of(
                         PathStage.KEY_PORT,
                         port,
                         PathStage.KEY_PUT,
-                        new StageCost(3, 1, 100),
+                        new StageCost(3, 1, 100.0),
                         PathStage.KEY_MEMBERS,
-                        new StageCost(50, 1, 100));
+                        new StageCost(50, 1, null),
+                        PathStage.KEY_JVM,
+                        new StageCost(5, 1, null));
 
-        assertThat(new StageResults("", all).table()).contains("a key's put, in 70.0 us");
+        assertThat(new StageResults("", all).table()).contains("a key's put, in 75.0 us");
         assertThat(new StageResults("", Map.of(PathStage.KEY_PORT, port)).table())
                 .doesNotContain("cover");
     }
