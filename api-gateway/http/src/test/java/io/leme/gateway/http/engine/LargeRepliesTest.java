@@ -12,7 +12,6 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -114,7 +113,7 @@ class LargeRepliesTest {
 
             awaitCutOff();
 
-            assertThat(socket.transferTo(OutputStream.nullOutputStream())).isLessThan(PART);
+            assertThatThrownBy(() -> socket.skipNBytes(PART)).isInstanceOf(IOException.class);
         }
     }
 
