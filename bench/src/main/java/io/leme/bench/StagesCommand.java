@@ -65,14 +65,20 @@ record StagesCommand(CommandLine line) implements BenchCommand {
                 }
             }
         } catch (InterruptedException stopped) {
-            // JMH leaves its JVM running, which would write to the directory during its deletion.
-            for (ProcessHandle fork : ProcessHandle.current().children().toList()) {
-                fork.destroyForcibly();
-                var _ = fork.onExit().join();
-            }
+            killDescendants(ProcessHandle.current());
             throw stopped;
         }
         return new StageResults(machine(), costs);
+    }
+
+    /// Kills JMH's JVM and its machines, because they would write to the data directory during its
+    /// deletion. Children go before their parents, so that a parent collects their exit status.
+    static void killDescendants(ProcessHandle parent) {
+        for (ProcessHandle child : parent.children().toList()) {
+            killDescendants(child);
+            child.destroyForcibly();
+            var _ = child.onExit().join();
+        }
     }
 
     private Duration length(String flag, Duration least) {

@@ -1,5 +1,6 @@
 package io.leme.bench;
 
+import static io.leme.fixtures.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +19,23 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class StagesCommandTest {
     @TempDir private Path root;
+
+    @Test
+    @Tag("process")
+    void anInterruptionAlsoKillsWhatTheBenchmarkHasStarted() throws IOException {
+        Process parent =
+                new ProcessBuilder("sh", "-c", "sh -c 'sleep 600; read line'; read line").start();
+        try {
+            eventually(() -> parent.descendants().count() == 2);
+            List<ProcessHandle> started = parent.descendants().toList();
+
+            StagesCommand.killDescendants(parent.toHandle());
+
+            assertThat(started).noneMatch(ProcessHandle::isAlive);
+        } finally {
+            parent.destroyForcibly();
+        }
+    }
 
     @ParameterizedTest
     @CsvSource(
