@@ -383,8 +383,9 @@ public final class BenchCommands {
             * --stages LIST  Any of decode, update, patch, encode, key-put, key-rest-put,
                 key-port, key-members, key-jvm, parse, envelope, log, apply, sweep, match,
                 fan-out, cache, deliver (default: all).
-            --duration DURATION = 5s  Length of the measurement of each stage.
-            --warm-up DURATION = 7s  Unmeasured time before it.
+            --duration DURATION = 5s  Length of the measurement of each stage. The machines of
+                key-port, key-members and key-jvm get 6 times as long.
+            --warm-up DURATION = 7s  Unmeasured time before it. The machines get 25 times as long.
             * --output-dir --output DIR = leme-bench-stages  Directory for the results.
             """;
 

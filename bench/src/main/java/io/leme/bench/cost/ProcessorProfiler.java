@@ -1,6 +1,6 @@
 package io.leme.bench.cost;
 
-import java.time.Duration;
+import io.leme.testbed.cluster.ProcessGroup;
 import java.util.Collection;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -21,6 +21,9 @@ public final class ProcessorProfiler implements InternalProfiler {
     private static final Pattern PORT = Pattern.compile("(" + OF_PORT + ").*");
     private static final Pattern MEMBER = Pattern.compile("(?!" + OF_PORT + "|" + OF_JVM + ").*");
 
+    private static final ProcessGroup MACHINES =
+            () -> ProcessHandle.current().descendants().map(ProcessHandle::pid).toList();
+
     private ThreadTimes threadsBefore = new ThreadTimes(Map.of());
     private long nanosBefore;
 
@@ -28,7 +31,7 @@ public final class ProcessorProfiler implements InternalProfiler {
     public enum Part {
         PORT,
         MEMBERS,
-        /// Also has the threads that end during an iteration, which are mostly compilers.
+        /// Includes the time of threads that end during an iteration, which are mostly compilers.
         JVM
     }
 
@@ -67,14 +70,10 @@ public final class ProcessorProfiler implements InternalProfiler {
     }
 
     private static ThreadTimes threads() {
-        return ThreadTimes.read(
-                ProcessHandle.current().descendants().map(ProcessHandle::pid).toList());
+        return ThreadTimes.read(MACHINES.processIds());
     }
 
     private static long processNanos() {
-        return ProcessHandle.current()
-                .descendants()
-                .mapToLong(each -> each.info().totalCpuDuration().orElse(Duration.ZERO).toNanos())
-                .sum();
+        return Math.round(MACHINES.cpuSeconds() * 1e9);
     }
 }

@@ -48,7 +48,8 @@ public class KeyBenchmark extends Microbenchmark {
                         .writeInt(bytes)
                         .writeBytes(put.toByteArray())
                         .array();
-        // The first call passes the filters, and the caller becomes known in the background.
+        // The event loop takes calls only after one has gone through the filters, and after the
+        // gateway has authorized the caller in the background.
         var _ =
                 port.handler()
                         .handle(

@@ -18,9 +18,9 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 
-/// Saturates three machines of `leme up` with puts, as `put:3:256` of `leme bench compare` does.
-/// They are real processes, because members that share one JVM also share its compiled code, and
-/// take less than half of the time.
+/// Saturates three machines of `leme up` with small puts. The load is that of the scenario
+/// `put:3:256` in `leme bench compare`. The machines are real processes, because three members in
+/// one JVM need less than half as much processor time.
 public class MachinePutBenchmark extends Microbenchmark {
     private static final int MACHINES = 3;
     private static final int IN_FLIGHT = 256;

@@ -61,8 +61,7 @@ public enum PathStage {
                         .param("valueBytes", isPartOfKeyPut() ? "256" : VALUE_BYTES);
         return switch (this) {
             case DECODE, UPDATE, PATCH, ENCODE, PARSE, CACHE, DELIVER -> options;
-            case KEY_PUT, KEY_REST_PUT -> options;
-            case KEY_PORT, KEY_MEMBERS, KEY_JVM -> options;
+            case KEY_PUT, KEY_REST_PUT, KEY_PORT, KEY_MEMBERS, KEY_JVM -> options;
             case ENVELOPE -> options.operationsPerInvocation(1);
             case LOG -> options.param("entryBytes", VALUE_BYTES).param("zeros", "OF_SMALL");
             case APPLY -> options.operationsPerInvocation(1).param("stamping", "TIME_AND_AUTHOR");

@@ -37,10 +37,10 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
     private static final int ITERATIONS = 10;
     private static final double CONFIDENCE = 0.999;
 
-    /// Multiply the warm-up and the duration for machines, which compile for minutes, and flush in
-    /// bursts.
+    /// Multiplies the warm-up of machines, because they compile for minutes.
     private static final int MACHINES_WARM_UP = 25;
 
+    /// Multiplies the measurement of machines, because they flush in bursts.
     private static final int MACHINES_DURATION = 6;
 
     private static final Pattern COLLECTOR =
