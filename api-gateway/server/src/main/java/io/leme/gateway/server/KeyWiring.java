@@ -97,7 +97,8 @@ record KeyWiring(KeyApi api, Gateways gateways, Optional<LongSupplier> changes) 
                         .map(roles -> withTokens(roles, wiring.storage().caches())));
     }
 
-    /// Pods are left out, because their constant changes would end all decisions.
+    /// Adds the changes of objects that tokens depend on. Pods and nodes are left out, because
+    /// their constant changes would end all kept decisions.
     private static LongSupplier withTokens(LongSupplier roles, CachedObjectStores caches) {
         LongSupplier accounts = caches.changeCountOf(new GroupResource("", "serviceaccounts"));
         LongSupplier secrets = caches.changeCountOf(new GroupResource("", "secrets"));

@@ -126,7 +126,7 @@ public final class CachedObjectStores implements ObjectStores, AutoCloseable {
         return cacheOf(type).all();
     }
 
-    /// Returns a count that grows when the cache of a built-in type has changed, and never waits.
+    /// Returns a counter of the changes in a built-in type's cache. Reading it never blocks.
     public LongSupplier changeCountOf(GroupResource type) {
         return cacheOf(type).state()::changeCount;
     }

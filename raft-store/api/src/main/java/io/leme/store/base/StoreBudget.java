@@ -15,13 +15,13 @@ public record StoreBudget(long totalBytes, boolean besideGateway) {
         return new StoreBudget(shared ? heap / 6 : heap / 4 * 3, shared);
     }
 
-    /// The unit of the caches and buffers of rows.
+    /// The base size from which the caches and buffers of rows are derived.
     public long cacheBytes() {
         return Math.max(2 * MEBIBYTE, totalBytes / 12);
     }
 
-    /// For the latest versions of keys. Beside a gateway they get most of the share of connections
-    /// too, because clients connect to the gateway.
+    /// For the cache of the latest versions of keys. It is larger beside a gateway, because clients
+    /// connect to the gateway there, and leave most of [#connectionBytes] unused.
     public long latestVersionBytes() {
         return Math.max(cacheBytes(), besideGateway ? totalBytes / 4 : 0);
     }

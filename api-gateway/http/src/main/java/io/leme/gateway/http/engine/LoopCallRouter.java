@@ -187,6 +187,7 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
     /// @return the bytes that Armeria has consumed
     private int toArmeria(int stream, ByteBuf request, boolean endOfStream) throws Http2Exception {
         Http2Headers headers = unary.takeHeaders(stream);
+        // Uses the overload with a priority, because StreamWindows sees only that one.
         listener.onHeadersRead(
                 connection,
                 stream,

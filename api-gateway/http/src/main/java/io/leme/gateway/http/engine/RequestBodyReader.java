@@ -41,7 +41,7 @@ final class RequestBodyReader implements BodyStream {
     private byte @Nullable [] body;
     private @Nullable BodyParts parts;
 
-    /// @param widen lets the client send so many more bytes at once
+    /// @param widen adds the given number of bytes to the request's flow-control window
     RequestBodyReader(HttpRequest request, Reservation memory, IntConsumer widen) {
         this.widen = widen;
         this.request = request;
@@ -189,7 +189,7 @@ final class RequestBodyReader implements BodyStream {
         private volatile @Nullable Throwable failure;
         private volatile boolean complete;
 
-        /// The parts that are requested beyond [#PARTS_AHEAD]; only the reading thread has it.
+        /// The number of parts requested beyond [#PARTS_AHEAD]. Only the reading thread uses it.
         private int prepaid;
 
         private BodyParts() {}
@@ -214,7 +214,7 @@ final class RequestBodyReader implements BodyStream {
             return part.orElse(null);
         }
 
-        /// Requests the parts of so many bytes at once, because each request wakes the event loop.
+        /// Requests enough parts for `bytes` in one call, because each call wakes the event loop.
         void requestAhead(int bytes) throws InterruptedException, ExecutionException {
             prepaid = Math.ceilDiv(bytes, Http2CodecUtil.DEFAULT_MAX_FRAME_SIZE);
             subscription.get().request(prepaid);

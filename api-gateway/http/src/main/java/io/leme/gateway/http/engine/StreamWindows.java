@@ -12,9 +12,9 @@ import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AttributeKey;
 import java.util.function.IntConsumer;
 
-/// Widens the HTTP/2 window of a request whose body has its memory. At the initial window, a body
-/// takes a round trip for every [ArmeriaServer#WINDOW_BYTES]. Armeria does not tell the stream of a
-/// request, so this listener notes which one it has passed on last.
+/// Widens a request's HTTP/2 window once memory is reserved for its body, because the body would
+/// otherwise take a round trip for every [ArmeriaServer#WINDOW_BYTES]. Armeria does not expose a
+/// request's stream ID, so this listener records the ID of the last headers that it has forwarded.
 ///
 /// Threads: the event loop of one connection.
 final class StreamWindows extends Http2FrameListenerDecorator {
@@ -38,10 +38,8 @@ final class StreamWindows extends Http2FrameListenerDecorator {
         connection.channel().attr(KEY).set(this);
     }
 
-    /// Has to be called while Armeria passes the request to its service.
-    ///
-    /// @return adds so many bytes to the request's window, from any thread; does nothing in
-    ///   HTTP/1.1
+    /// Returns a function that adds bytes to the request's window, and does nothing for HTTP/1.1.
+    /// Any thread may call the function, but this method must run in [ArmeriaService#serve].
     static IntConsumer of(ServiceRequestContext request) {
         Channel channel = request.log().partial().channel();
         StreamWindows windows = channel == null ? null : channel.attr(KEY).get();

@@ -59,7 +59,7 @@ record RawHttp2(Socket socket) implements AutoCloseable {
                 ByteBufUtil.getBytes(block));
     }
 
-    /// Sends the prefix of a message, which ends the request if the message is empty.
+    /// Sends only gRPC's length prefix. For an empty message, it also ends the stream.
     void announce(int stream, int messageBytes) throws IOException {
         write(
                 Http2FrameTypes.DATA,

@@ -23,7 +23,8 @@ class StreamWindowsTest {
 
     private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
 
-    /// The event loop holds the headers of `/loop` back until its first data, after the other call.
+    /// With `/loop`, Armeria gets stream 1 after stream 3, because the event loop keeps a call's
+    /// headers until its first data arrives.
     @ParameterizedTest
     @ValueSource(strings = {"/plain", "/loop"})
     void onlyABodyThatIsBeingReadGetsAWindowOfItsSize(String path, @TempDir Path folder)
