@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /// A request that Armeria has received, with its memory and its future response.
@@ -30,9 +29,6 @@ record ArmeriaCall(
         RequestBodyReader body,
         CompletableFuture<HttpResponse> response,
         LongSupplier ageNanos) {
-    /// How long the reset of a stalled stream may take, before its connection is closed.
-    static final long RESET_MILLIS = 200;
-
     static ArmeriaCall of(
             ServiceRequestContext context,
             HttpRequest http,
@@ -40,10 +36,11 @@ record ArmeriaCall(
             LongSupplier nanoTime) {
         long arrived = nanoTime.getAsLong();
         var response = new CompletableFuture<HttpResponse>();
+        StreamControl.Handle stream = StreamControl.of(context);
         Reservation memory =
                 pool.open(() -> {
                     if (response.isDone()) {
-                        disconnect(context);
+                        stream.cutOff();
                     } else {
                         http.abort(
                                 ApiErrors.tooManyRequests(
@@ -54,7 +51,7 @@ record ArmeriaCall(
                 context,
                 http,
                 memory,
-                new RequestBodyReader(http, memory, StreamWindows.of(context)),
+                new RequestBodyReader(http, memory, stream::widen),
                 response,
                 () -> nanoTime.getAsLong() - arrived);
     }
@@ -120,29 +117,5 @@ record ArmeriaCall(
 
     private Optional<String> token() {
         return Credentials.bearerTokenIn(http.headers().get(HttpHeaderNames.AUTHORIZATION, ""));
-    }
-
-    /// Resets an HTTP/2 stream. Armeria can't do so after it has taken the whole response, or if
-    /// the connection is stalled; then the connection is closed, as with HTTP/1.1.
-    private static void disconnect(ServiceRequestContext context) {
-        boolean shared = context.sessionProtocol().isMultiplex();
-        if (shared) {
-            context.cancel();
-        }
-        var _ =
-                context.eventLoop()
-                        .withoutContext()
-                        .schedule(
-                                () -> closeUnlessComplete(context),
-                                shared ? RESET_MILLIS : 0,
-                                TimeUnit.MILLISECONDS);
-    }
-
-    /// Closes the socket below TLS, whose orderly end would queue behind what is not read.
-    private static void closeUnlessComplete(ServiceRequestContext context) {
-        Channel channel = context.log().partial().channel();
-        if (channel != null && channel.isActive() && !context.log().isComplete()) {
-            var _ = channel.pipeline().firstContext().close();
-        }
     }
 }

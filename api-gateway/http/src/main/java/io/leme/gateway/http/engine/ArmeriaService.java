@@ -177,13 +177,15 @@ final class ArmeriaService implements HttpService {
                 : HttpService.super.as(type);
     }
 
-    /// Adds growing windows and the path for calls without a thread to a connection that speaks
-    /// HTTP/2. Only this service refuses that protocol, and ends connections by chance.
+    /// Adds the control of streams and the path for calls without a thread to a connection that
+    /// speaks HTTP/2. Only this service refuses that protocol, and ends connections by chance.
     void extendHttp2(ChannelHandlerContext http2) {
-        new StreamWindows(http2).install();
+        var streams = new StreamControl(http2);
+        streams.install();
         if (settings.connections().tls().http2() && settings.connections().goawayChance() == 0) {
             new LoopCallRouter(
                             http2,
+                            streams,
                             new LoopCallRouter.Port(
                                     keys.calls()::get,
                                     drain,

@@ -10,11 +10,9 @@ import io.leme.gateway.http.LoopCalls;
 import io.leme.machinery.memory.RequestPool;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
@@ -24,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +45,7 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
 
     private final ChannelHandlerContext connection;
     private final AbstractHttp2ConnectionHandler armeria;
+    private final StreamControl streams;
     private final Port port;
     private final FrameCoalescer frames = new FrameCoalescer();
     private final UnaryFastPath unary;
@@ -63,11 +61,12 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
             LongSupplier nanoTime) {}
 
     /// @param connection the context of Armeria's handler
-    LoopCallRouter(ChannelHandlerContext connection, Port port) {
+    LoopCallRouter(ChannelHandlerContext connection, StreamControl streams, Port port) {
         var handler = (AbstractHttp2ConnectionHandler) connection.handler();
         super(handler.decoder().frameListener());
         this.connection = connection;
         this.armeria = handler;
+        this.streams = streams;
         this.port = port;
         this.unary = new UnaryFastPath(handler, frames, this::open);
         this.joiner = new RequestJoiner(handler.connection(), ArmeriaServer.WINDOW_BYTES);
@@ -187,7 +186,7 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
     /// @return the bytes that Armeria has consumed
     private int toArmeria(int stream, ByteBuf request, boolean endOfStream) throws Http2Exception {
         Http2Headers headers = unary.takeHeaders(stream);
-        // Uses the overload with a priority, because StreamWindows sees only that one.
+        // Uses the overload with a priority, because StreamControl sees only that one.
         listener.onHeadersRead(
                 connection,
                 stream,
@@ -207,34 +206,9 @@ final class LoopCallRouter extends Http2FrameListenerDecorator {
                         .consumeBytes(armeria.connection().stream(stream), bytes);
     }
 
-    /// Ends the call of a stalled client. If the client does not read its socket, the reset can't
-    /// be sent; then the socket is closed below TLS, whose orderly end would wait too.
+    /// Ends the call of a stalled client.
     void cutOff(Http2Stream stream) {
-        unary.execute(() -> {
-            if (stream.state() == Http2Stream.State.CLOSED) {
-                return;
-            }
-            ChannelFuture reset =
-                    armeria.resetStream(
-                            connection,
-                            stream.id(),
-                            Http2Error.ENHANCE_YOUR_CALM.code(),
-                            connection.newPromise());
-            connection.flush();
-            Runnable closeUnlessReset =
-                    () -> {
-                        if (!reset.isSuccess()) {
-                            var _ = connection.pipeline().firstContext().close();
-                        }
-                    };
-            var _ =
-                    connection
-                            .executor()
-                            .schedule(
-                                    closeUnlessReset,
-                                    ArmeriaCall.RESET_MILLIS,
-                                    TimeUnit.MILLISECONDS);
-        });
+        streams.handle(stream.id()).cutOff();
     }
 
     UnaryFastPath unary() {

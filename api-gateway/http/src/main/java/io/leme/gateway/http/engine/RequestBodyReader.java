@@ -126,7 +126,8 @@ final class RequestBodyReader implements BodyStream {
     }
 
     /// A body that is too large is read to its end and dropped, so that the client gets the
-    /// refusal.
+    /// refusal. So is one that exceeds the length for which its window was widened, because that
+    /// window would fill, uncharged, while the body waits for more memory.
     private byte[] readParts(int maxBytes) throws InterruptedException, ExecutionException {
         if (request.isEmpty()) {
             return new byte[0];
@@ -135,18 +136,20 @@ final class RequestBodyReader implements BodyStream {
         BodyParts source = parts();
         byte[] bytes = {};
         int size = 0;
+        int limit = maxBytes;
         memory.awaitClient();
         for (byte[] part = source.next(); part != null; part = source.next()) {
             if (size == 0 && announced < 0 && ArmeriaService.isGrpc(request.headers())) {
                 announced = RequestJoiner.announcedBytes(Unpooled.wrappedBuffer(part));
             }
             int end = size + part.length;
-            if (Math.max(end, announced) <= maxBytes) {
+            if (Math.max(end, announced) <= limit) {
                 if (end > bytes.length) {
                     bytes = grown(bytes, end <= announced ? (int) announced : 2 * end);
                     if (end < announced && announced > ArmeriaServer.WINDOW_BYTES) {
-                        widen.accept((int) announced);
-                        source.requestAhead((int) announced - end);
+                        limit = (int) announced;
+                        widen.accept(limit);
+                        source.requestAhead(limit - end);
                     }
                 }
                 System.arraycopy(part, 0, bytes, size, part.length);
@@ -159,6 +162,11 @@ final class RequestBodyReader implements BodyStream {
         }
         if (Math.max(size, announced) > maxBytes) {
             throw ApiErrors.tooLarge(TOO_LARGE);
+        }
+        if (size > limit) {
+            throw ApiErrors.badRequest(
+                    "the request's body is longer than the %d bytes that it announces"
+                            .formatted(limit));
         }
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }

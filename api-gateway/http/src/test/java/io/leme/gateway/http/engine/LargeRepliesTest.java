@@ -92,7 +92,7 @@ class LargeRepliesTest {
 
     @Test
     void aClientWhoseWindowHoldsTheWholeResponseProgressesByReadingItsSocket() throws Exception {
-        try (RawHttp2 raw = callWithWindow(1 << 30)) {
+        try (RawHttp2 raw = callWithWindow(ON_LOOP, 1 << 30)) {
             InputStream socket = raw.socket().getInputStream();
             socket.skipNBytes(1 << 20);
             nanos.addAndGet(Duration.ofHours(1).toNanos());
@@ -105,9 +105,10 @@ class LargeRepliesTest {
         }
     }
 
-    @Test
-    void aClientThatStopsReadingItsSocketLosesItsConnection() throws Exception {
-        try (RawHttp2 raw = callWithWindow(1 << 30)) {
+    @ParameterizedTest
+    @ValueSource(strings = {ON_LOOP, "/etcdserverpb.KV/Range", "/etcdserverpb.KV/Txn"})
+    void aClientThatStopsReadingItsSocketLosesItsConnection(String path) throws Exception {
+        try (RawHttp2 raw = callWithWindow(path, 1 << 30)) {
             InputStream socket = raw.socket().getInputStream();
             socket.skipNBytes(1 << 20);
 
@@ -117,24 +118,30 @@ class LargeRepliesTest {
         }
     }
 
-    @Test
-    void aClientThatStopsReadingOneStreamKeepsItsConnection() throws Exception {
-        try (RawHttp2 raw = callWithWindow(1000)) {
+    @ParameterizedTest
+    @ValueSource(strings = {ON_LOOP, "/etcdserverpb.KV/Range", "/etcdserverpb.KV/Txn"})
+    void aClientThatStopsReadingOneStreamKeepsItsConnection(String path) throws Exception {
+        try (RawHttp2 raw = callWithWindow(path, 1000)) {
+            raw.call(3, ON_LOOP);
             raw.next(Http2FrameTypes.DATA);
 
             awaitCutOff();
 
             assertThat(raw.next(Http2FrameTypes.RST_STREAM).payload().getInt())
                     .isEqualTo((int) Http2Error.ENHANCE_YOUR_CALM.code());
-            raw.socket().setSoTimeout(3 * (int) ArmeriaCall.RESET_MILLIS);
+            raw.socket().setSoTimeout(3 * (int) StreamControl.RESET_MILLIS);
             assertThatThrownBy(() -> raw.next(Http2FrameTypes.DATA))
                     .isInstanceOf(SocketTimeoutException.class);
+
+            raw.socket().setSoTimeout(0);
+            raw.announce(3, 0);
+            assertThat(raw.next(Http2FrameTypes.DATA).stream()).isEqualTo(3);
         }
     }
 
-    private RawHttp2 callWithWindow(int bytes) throws Exception {
+    private RawHttp2 callWithWindow(String path, int bytes) throws Exception {
         var raw = RawHttp2.connect(server.address(), bytes);
-        raw.call(1, ON_LOOP);
+        raw.call(1, path);
         raw.announce(1, 0);
         return raw;
     }

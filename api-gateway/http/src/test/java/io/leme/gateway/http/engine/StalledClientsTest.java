@@ -154,6 +154,20 @@ class StalledClientsTest {
     }
 
     @Test
+    void aLargeGrpcMessageThatIsLongerThanItsPrefixSaysIsRefused() throws Exception {
+        byte[] message = ByteBuffer.allocate(2 * MB).putInt(1, MB - 5).array();
+        var call =
+                to("/").header("content-type", "application/grpc")
+                        .POST(BodyPublishers.fromPublisher(BodyPublishers.ofByteArray(message)))
+                        .build();
+        try (var client = HttpClient.newBuilder().sslContext(tls).build()) {
+            assertThat(client.send(call, HttpResponse.BodyHandlers.ofString()).body())
+                    .contains("longer than the " + MB + " bytes that it announces");
+        }
+        awaitReleased();
+    }
+
+    @Test
     void unreadBodiesOfMostStreamsLeaveTheirConnectionAWindow() throws Exception {
         var body = BodyPublishers.ofByteArray(new byte[MB]);
         var text = HttpResponse.BodyHandlers.ofString();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
-class StreamWindowsTest {
+class StreamControlTest {
     private static final int MESSAGE_BYTES = 1 << 20;
 
     private final CompletableFuture<Boolean> mayEnd = new CompletableFuture<>();
