@@ -20,10 +20,10 @@ public record StoreBudget(long totalBytes, boolean besideGateway) {
         return Math.max(2 * MEBIBYTE, totalBytes / 12);
     }
 
-    /// For the cache of the latest versions of keys. It is larger beside a gateway, because clients
-    /// connect to the gateway there, and leave most of [#connectionBytes] unused.
+    /// For the cache of the latest versions of keys. Beside a gateway, it also gets the memory that
+    /// [#connectionBytes] and [#streamBytes] give up, because clients connect to the gateway there.
     public long latestVersionBytes() {
-        return Math.max(cacheBytes(), besideGateway ? totalBytes / 4 : 0);
+        return cacheBytes() + 2 * (portBytes(false) - portBytes(besideGateway));
     }
 
     /// For each of up to three memtables.
@@ -104,12 +104,16 @@ public record StoreBudget(long totalBytes, boolean besideGateway) {
 
     /// For the connections of clients.
     public long connectionBytes() {
-        return Math.max(16 * MEBIBYTE, totalBytes / 5);
+        return portBytes(besideGateway);
     }
 
     /// For the open calls of all connections, and their headers.
     public long streamBytes() {
-        return Math.max(16 * MEBIBYTE, totalBytes / 5);
+        return portBytes(besideGateway);
+    }
+
+    private long portBytes(boolean fewClients) {
+        return Math.max(16 * MEBIBYTE, totalBytes / (fewClients ? 9 : 5));
     }
 
     private long part(int divisor, int minMebibytes, int maxMebibytes) {

@@ -32,6 +32,18 @@ class LatestVersionCacheTest {
     }
 
     @Test
+    void theLargerCacheBesideAGatewayTakesItsMemoryFromThePort() {
+        for (long bytes = 16 << 20; bytes < 4L << 30; bytes += bytes / 2) {
+            assertThat(cacheAndPort(new StoreBudget(bytes, true)))
+                    .isEqualTo(cacheAndPort(new StoreBudget(bytes, false)));
+        }
+    }
+
+    private static long cacheAndPort(StoreBudget budget) {
+        return budget.latestVersionBytes() + budget.connectionBytes() + budget.streamBytes();
+    }
+
+    @Test
     void aMemberBesideAGatewayWithTheDefaultHeapKeepsAHundredThousandSmallKeys() {
         var budget = new StoreBudget((1280L << 20) / 6, true);
         var ofMachine = new LatestVersionCache(budget.latestVersionBytes());
