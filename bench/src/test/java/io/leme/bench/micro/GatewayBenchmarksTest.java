@@ -1,6 +1,7 @@
 package io.leme.bench.micro;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.leme.wire.rpc.PutResponse;
 import java.nio.charset.StandardCharsets;
@@ -42,6 +43,22 @@ final class GatewayBenchmarksTest {
             assertThat(keys.restPut().code()).isEqualTo(200);
         } finally {
             keys.close();
+        }
+    }
+
+    @Test
+    @Tag("cluster")
+    void threeMachinesAnswerMorePutsThanFitInFlight() throws Exception {
+        var machines = new MachinePutBenchmark();
+        try {
+            machines.open();
+            for (int i = 0; i < 1000; i++) {
+                machines.put();
+            }
+
+            assertThatCode(machines::awaitAnswers).doesNotThrowAnyException();
+        } finally {
+            machines.close();
         }
     }
 
