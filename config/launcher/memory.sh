@@ -137,9 +137,9 @@ size_server() {
   # would pay too much for its write barriers.
   if ((gateway && heap >= 768)) && [[ ${LEME_JAVA_OPTS:-} != *TieredStopAtLevel* ]]; then
     words+=("@$parts/large-gateway.options")
-    # Leaves room for the young generation, and for the garbage between two markings. G1 counts that
-    # garbage as used when it sizes the heap, so with more room each marking would grow the heap.
-    [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 50 100
+    # Leaves room for the young generation, and for the garbage between two markings. HeapGrowth applies
+    # the minimum only while markings are frequent.
+    [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 40 100
     # Under load all of the young generation is resident, and a member alone has 48 MB of it.
     gateway=0 young=$((heap / 12 > young ? heap / 12 : young))
   fi

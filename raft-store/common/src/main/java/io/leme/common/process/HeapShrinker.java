@@ -8,7 +8,6 @@ import java.util.function.LongSupplier;
 /// do that only in a full collection, which an idle process never runs. It pauses the process, so
 /// it is done once for each peak, when the process has been nearly idle for a while.
 final class HeapShrinker {
-    private static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final long QUIET_MILLIS = 15_000;
 
@@ -45,13 +44,13 @@ final class HeapShrinker {
     /// hence the order.
     private static void collect() {
         var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String min = jvm.getVMOption(MIN_FREE).getValue();
+        String min = jvm.getVMOption(HeapGrowth.MIN_FREE).getValue();
         String max = jvm.getVMOption(MAX_FREE).getValue();
-        jvm.setVMOption(MIN_FREE, "0");
+        jvm.setVMOption(HeapGrowth.MIN_FREE, "0");
         jvm.setVMOption(MAX_FREE, "30");
         System.gc();
         jvm.setVMOption(MAX_FREE, max);
-        jvm.setVMOption(MIN_FREE, min);
+        jvm.setVMOption(HeapGrowth.MIN_FREE, min);
     }
 
     /// Takes the processor time of the process so far.

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /// Ends a process that is out of memory with exit code 3, where `-XX:+ExitOnOutOfMemoryError` does
 /// not: that option misses direct memory, threads, and a collector that thrashes. Also runs the
-/// [HeapShrinker] and the [OldGarbageLimit].
+/// [HeapShrinker], the [HeapGrowth] and the [OldGarbageLimit].
 public final class MemoryWatchdog {
     private static final int OUT_OF_MEMORY = 3;
     private static final long TICK_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -81,6 +81,7 @@ public final class MemoryWatchdog {
         GarbageCollectorMXBean full = fullCollector();
         var detector = new ThrashingDetector();
         OldGarbageLimit garbage = OldGarbageLimit.ofProcess(minGarbageBytes);
+        HeapGrowth growth = HeapGrowth.ofProcess();
         long origin =
                 System.nanoTime()
                         - TimeUnit.MILLISECONDS.toNanos(
@@ -98,7 +99,7 @@ public final class MemoryWatchdog {
                 halt(failing);
             }
             shrinker.observe(millis, TimeUnit.NANOSECONDS.toMillis(system.getProcessCpuTime()));
-
+            growth.observe(millis);
             garbage.observe(millis);
             LockSupport.parkNanos(TICK_NANOS);
         }

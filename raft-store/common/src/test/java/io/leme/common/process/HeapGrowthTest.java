@@ -1,0 +1,74 @@
+package io.leme.common.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class HeapGrowthTest {
+    @Test
+    void growthIsAllowedAfterAMarkingForATimeInProportionToTheHeap() {
+        var markings = new AtomicLong();
+        List<Boolean> changes = new ArrayList<>();
+        var growth =
+                new HeapGrowth(markings::get, () -> 5 * HeapGrowth.BYTES_PER_SECOND, changes::add);
+
+        growth.observe(1000);
+        assertThat(changes).containsExactly(false);
+
+        markings.incrementAndGet();
+        growth.observe(2000);
+        markings.incrementAndGet();
+        growth.observe(6000);
+        growth.observe(10_999);
+        assertThat(changes).containsExactly(false, true);
+
+        growth.observe(11_000);
+        assertThat(changes).containsExactly(false, true, false);
+    }
+
+    @Test
+    @Tag("process")
+    void aJvmWithG1GetsItsOwnOptionBackAfterAMarking() throws Exception {
+        Process process =
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:+UseG1GC",
+                                "-XX:+ExplicitGCInvokesConcurrent",
+                                "-XX:MinHeapFreeRatio=37",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Marked.class.getName())
+                        .start();
+
+        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEqualTo("0 37 0");
+        assertThat(process.waitFor()).isZero();
+    }
+
+    /// Prints the option before a marking, just after it, and much later.
+    public static final class Marked {
+        private Marked() {}
+
+        public static void main(String[] arguments) {
+            HeapGrowth growth = HeapGrowth.ofProcess();
+            String before = optionAt(growth, 1);
+            System.gc();
+            System.out.print(
+                    String.join(" ", before, optionAt(growth, 2), optionAt(growth, 1L << 40)));
+        }
+
+        private static String optionAt(HeapGrowth growth, long millis) {
+            growth.observe(millis);
+            return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption(HeapGrowth.MIN_FREE)
+                    .getValue();
+        }
+    }
+}
