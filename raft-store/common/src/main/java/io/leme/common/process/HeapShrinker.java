@@ -7,6 +7,10 @@ import java.util.function.LongSupplier;
 /// Returns unused heap to the operating system after a peak. The serial and the parallel collector
 /// do that only in a full collection, which an idle process never runs. It pauses the process, so
 /// it is done once for each peak, when the process has been nearly idle for a while.
+///
+/// G1 marks beside the requests, but frees most of the garbage only in later collections. So it is
+/// asked again once its old generation has fallen, and every few minutes, because objects may have
+/// died since.
 final class HeapShrinker {
     private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final long QUIET_MILLIS = 15_000;
@@ -17,10 +21,16 @@ final class HeapShrinker {
 
     private static final long WORTHWHILE_BYTES = 48L << 20;
 
+    /// With G1, each quiet period lowers the expected size of the heap to at most this part.
+    private static final double DECAY = 0.99;
+
     private final double quietLoad;
     private final LongSupplier committedBytes;
+    private final LongSupplier markedBytes;
     private final Runnable shrink;
+    private final long firstBytes;
     private long restingBytes;
+    private long leastMarkedBytes;
 
     private long startMillis;
     private long startProcessorMillis;
@@ -28,16 +38,37 @@ final class HeapShrinker {
     private long lastProcessorMillis;
 
     /// @param quietLoad the part of one processor below which the process is quiet
-    HeapShrinker(double quietLoad, LongSupplier committedBytes, Runnable shrink) {
+    /// @param markedBytes what is used of the old generation; 0 if collecting it pauses the process
+    HeapShrinker(
+            double quietLoad,
+            LongSupplier committedBytes,
+            LongSupplier markedBytes,
+            Runnable shrink) {
         this.quietLoad = quietLoad;
         this.committedBytes = committedBytes;
+        this.markedBytes = markedBytes;
         this.shrink = shrink;
-        this.restingBytes = committedBytes.getAsLong();
+        this.firstBytes = committedBytes.getAsLong();
+        this.restingBytes = firstBytes;
     }
 
     static HeapShrinker ofProcess(double quietLoad) {
         return new HeapShrinker(
-                quietLoad, Runtime.getRuntime()::totalMemory, HeapShrinker::collect);
+                quietLoad,
+                Runtime.getRuntime()::totalMemory,
+                HeapShrinker::oldBytesOfG1,
+                HeapShrinker::collect);
+    }
+
+    private static long oldBytesOfG1() {
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        if (!Boolean.parseBoolean(jvm.getVMOption("ExplicitGCInvokesConcurrent").getValue())) {
+            return 0;
+        }
+        return ManagementFactory.getMemoryPoolMXBeans().stream()
+                .filter(pool -> pool.getName().equals("G1 Old Gen"))
+                .mapToLong(pool -> pool.getUsage().getUsed())
+                .sum();
     }
 
     /// Leaves at most 30 % of the old generation free. The JVM refuses a minimum above the maximum,
@@ -68,11 +99,27 @@ final class HeapShrinker {
 
         startMillis = millis;
         startProcessorMillis = processorMillis;
-        if (!busy
-                && committedBytes.getAsLong() - restingBytes
-                        > Math.max(WORTHWHILE_BYTES, restingBytes / 4)) {
+        if (!busy) {
+            lowerExpectation();
+            shrinkIfWorthwhile();
+        }
+    }
+
+    private void lowerExpectation() {
+        long marked = markedBytes.getAsLong();
+        if (marked > 0 && leastMarkedBytes > 0) {
+            double part = Math.min(DECAY, (double) marked / leastMarkedBytes);
+            restingBytes = Math.max(firstBytes, (long) (restingBytes * part));
+            leastMarkedBytes = Math.min(leastMarkedBytes, marked);
+        }
+    }
+
+    private void shrinkIfWorthwhile() {
+        if (committedBytes.getAsLong() - restingBytes
+                > Math.max(WORTHWHILE_BYTES, restingBytes / 4)) {
             shrink.run();
             restingBytes = committedBytes.getAsLong();
+            leastMarkedBytes = markedBytes.getAsLong();
         }
     }
 }

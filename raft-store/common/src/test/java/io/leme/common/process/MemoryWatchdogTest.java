@@ -48,7 +48,7 @@ class MemoryWatchdogTest {
     void theHeapShrinksOnceWhenTheLoadHasEnded() {
         var committed = new AtomicLong(80 << 20);
         var collections = new AtomicInteger();
-        var shrinker = new HeapShrinker(0.2, committed::get, collections::incrementAndGet);
+        var shrinker = new HeapShrinker(0.2, committed::get, () -> 0, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 100)
@@ -58,11 +58,48 @@ class MemoryWatchdogTest {
         assertThat(collections).hasValue(1);
     }
 
+    @ParameterizedTest
+    @CsvSource({"800, 0, 1", "800, 500, 11", "120, 50, 0"})
+    void inAnIdleHourALargeHeapIsCollectedAgainOnlyIfThatNeedsNoPause(
+            long megabytes, long markedMegabytes, int expected) {
+        var committed = new AtomicLong(80 << 20);
+        var collections = new AtomicInteger();
+        var shrinker =
+                new HeapShrinker(
+                        0.2,
+                        committed::get,
+                        () -> markedMegabytes << 20,
+                        collections::incrementAndGet);
+        committed.set(megabytes << 20);
+
+        LongStream.rangeClosed(1, 3600).forEach(second -> shrinker.observe(second * 1000, 0));
+
+        assertThat(collections).hasValue(expected);
+    }
+
+    @Test
+    void theHeapIsCollectedOnceMoreWhenTheOldGenerationHasFallen() {
+        var committed = new AtomicLong(80 << 20);
+        var marked = new AtomicLong(200 << 20);
+        var collections = new AtomicInteger();
+        var shrinker =
+                new HeapShrinker(0.2, committed::get, marked::get, collections::incrementAndGet);
+        committed.set(300 << 20);
+
+        LongStream.rangeClosed(1, 60).forEach(second -> shrinker.observe(second * 1000, 0));
+        assertThat(collections).hasValue(1);
+
+        marked.set(100 << 20);
+        LongStream.rangeClosed(61, 120).forEach(second -> shrinker.observe(second * 1000, 0));
+        assertThat(collections).hasValue(2);
+    }
+
     @Test
     void periodicWorkOfAnIdleProcessDoesNotKeepItsHeapFromShrinking() {
         var committed = new AtomicLong(80 << 20);
         var collections = new AtomicInteger();
-        var shrinker = new HeapShrinker(0.04, committed::get, collections::incrementAndGet);
+        var shrinker =
+                new HeapShrinker(0.04, committed::get, () -> 0, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 30)
@@ -75,7 +112,8 @@ class MemoryWatchdogTest {
     void theHeapDoesNotShrinkWhenALightLoadFollowsAPause() {
         var committed = new AtomicLong(80 << 20);
         var collections = new AtomicInteger();
-        var shrinker = new HeapShrinker(0.04, committed::get, collections::incrementAndGet);
+        var shrinker =
+                new HeapShrinker(0.04, committed::get, () -> 0, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 30)
