@@ -183,16 +183,11 @@ final class ArmeriaService implements HttpService {
         var streams = new StreamControl(http2);
         streams.install();
         if (settings.connections().tls().http2() && settings.connections().goawayChance() == 0) {
-            new LoopCallRouter(
-                            http2,
-                            streams,
-                            new LoopCallRouter.Port(
-                                    keys.calls()::get,
-                                    drain,
-                                    memory,
-                                    settings.connections().maxStreams(),
-                                    keys.nanoTime()))
-                    .install();
+            int maxStreams = settings.connections().maxStreams();
+            var port =
+                    new LoopCallRouter.Port(
+                            keys.calls()::get, drain, memory, maxStreams, keys.nanoTime());
+            new LoopCallRouter(http2, streams, port).install();
         }
     }
 
