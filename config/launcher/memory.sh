@@ -113,7 +113,7 @@ limit_free_heap() {
 size_server() {
   local young=$2 own_heap own_initial own_young heap half rest processors most
   # Classes, compiled code, compilers, threads, and the pages of programs that are in use.
-  local jvm_itself=160
+  local jvm_itself=160 initial=80
   heap=$((memory * 7 / 16 < 1280 ? memory * 7 / 16 : 1280))
   # Under load a member needs as much beside its heap as in it. A gateway caches objects in the heap.
   if [[ $1 == *StoreMain ]]; then
@@ -142,6 +142,8 @@ size_server() {
     [[ ${LEME_JAVA_OPTS:-} =~ \+Use(Serial|Parallel)GC ]] || limit_free_heap 40 100
     # Under load all of the young generation is resident, and a member alone has 48 MB of it.
     gateway=0 young=$((heap / 12 > young ? heap / 12 : young))
+    # What a start leaves alive would reach the threshold for markings of a smaller heap.
+    initial=112
   fi
   # One thread would pause a member for seconds to collect a large heap.
   find_processors ''
@@ -152,7 +154,7 @@ size_server() {
   words+=("-XX:MaxHeapSize=${heap}m" "-XX:MaxNewSize=${young}m")
   if ((own_initial == 0 && own_young == 0)); then
     # The JVM would begin with a 64th of the memory, which on a large machine is the whole heap.
-    words+=("-XX:InitialHeapSize=$((heap < 80 ? heap : 80))m")
+    words+=("-XX:InitialHeapSize=$((heap < initial ? heap : initial))m")
     # The serial collector resizes the young generation only in a full collection, which a member rarely has.
     [[ $1 != *StoreMain ]] || ((young < 64 || heap < 192)) || words+=(-XX:NewSize=48m)
     # A gateway's survivor spaces keep their first size, a sixth of the largest young generation, while eden grows.

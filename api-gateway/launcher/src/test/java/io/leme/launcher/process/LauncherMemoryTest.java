@@ -25,7 +25,7 @@ class LauncherMemoryTest {
     @CsvSource({
         "Leme, 384, MaxHeapSize=168m MaxNewSize=56m InitialHeapSize=80m nativeMegabytes=56",
         "Leme, 512, MaxHeapSize=224m MaxNewSize=64m InitialHeapSize=80m nativeMegabytes=128",
-        "Leme, 2926, MaxHeapSize=1280m MaxNewSize=106m InitialHeapSize=80m nativeMegabytes=1486",
+        "Leme, 2926, MaxHeapSize=1280m MaxNewSize=106m InitialHeapSize=112m nativeMegabytes=1486",
         "Store, 192, MaxHeapSize=64m MaxNewSize=21m InitialHeapSize=64m nativeMegabytes=0",
         "Store, 512, MaxHeapSize=176m MaxNewSize=58m InitialHeapSize=80m nativeMegabytes=176",
         "Store, 1024, MaxHeapSize=432m MaxNewSize=144m InitialHeapSize=80m nativeMegabytes=432",

@@ -3,8 +3,10 @@ package io.leme.common.process;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 /// Lets a marking of G1 grow the heap only if it soon follows another one.
 ///
@@ -19,43 +21,60 @@ final class HeapGrowth {
     /// marks about thirty times as fast.
     static final long BYTES_PER_SECOND = 40L << 20;
 
+    /// They are also too frequent after fewer young collections. That is so under a light load if
+    /// live objects alone reach the threshold.
+    static final int YOUNG_COLLECTIONS = 8;
+
     private final LongSupplier markings;
+    private final LongSupplier youngCollections;
     private final LongSupplier committedBytes;
     private final Consumer<Boolean> allowGrowth;
     private long seenMarkings;
-    private long allowedUntilMillis;
+    private long soonUntilMillis;
+    private long soonUntilCollection;
     private boolean allowed = true;
 
     /// @param markings a count that rises with each marking
-    HeapGrowth(LongSupplier markings, LongSupplier committedBytes, Consumer<Boolean> allowGrowth) {
+    HeapGrowth(
+            LongSupplier markings,
+            LongSupplier youngCollections,
+            LongSupplier committedBytes,
+            Consumer<Boolean> allowGrowth) {
         this.markings = markings;
+        this.youngCollections = youngCollections;
         this.committedBytes = committedBytes;
         this.allowGrowth = allowGrowth;
     }
 
     /// Returns one that does nothing unless the JVM uses G1.
     static HeapGrowth ofProcess() {
-        for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-            if (collector.getName().equals("G1 Concurrent GC")) {
-                var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-                String minFree = jvm.getVMOption(MIN_FREE).getValue();
-                return new HeapGrowth(
-                        collector::getCollectionCount,
-                        Runtime.getRuntime()::totalMemory,
-                        allow -> jvm.setVMOption(MIN_FREE, allow ? minFree : "0"));
-            }
+        Map<String, GarbageCollectorMXBean> collectors =
+                ManagementFactory.getGarbageCollectorMXBeans().stream()
+                        .collect(Collectors.toMap(GarbageCollectorMXBean::getName, each -> each));
+        GarbageCollectorMXBean marking = collectors.get("G1 Concurrent GC");
+        GarbageCollectorMXBean young = collectors.get("G1 Young Generation");
+        if (marking == null || young == null) {
+            return new HeapGrowth(() -> 0, () -> 0, () -> 0, _ -> {});
         }
-        return new HeapGrowth(() -> 0, () -> 0, _ -> {});
+        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        String minFree = jvm.getVMOption(MIN_FREE).getValue();
+        return new HeapGrowth(
+                marking::getCollectionCount,
+                young::getCollectionCount,
+                Runtime.getRuntime()::totalMemory,
+                allow -> jvm.setVMOption(MIN_FREE, allow ? minFree : "0"));
     }
 
     /// Called regularly, with the time since the start.
     void observe(long millis) {
         long count = markings.getAsLong();
+        long young = youngCollections.getAsLong();
         if (count != seenMarkings) {
             seenMarkings = count;
-            allowedUntilMillis = millis + committedBytes.getAsLong() * 1000 / BYTES_PER_SECOND;
+            soonUntilCollection = young + YOUNG_COLLECTIONS;
+            soonUntilMillis = millis + committedBytes.getAsLong() * 1000 / BYTES_PER_SECOND;
         }
-        boolean soon = millis < allowedUntilMillis;
+        boolean soon = millis < soonUntilMillis || young < soonUntilCollection;
         if (soon != allowed) {
             allowed = soon;
             allowGrowth.accept(soon);

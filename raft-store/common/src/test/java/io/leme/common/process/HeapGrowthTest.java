@@ -13,13 +13,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class HeapGrowthTest {
+    private final AtomicLong markings = new AtomicLong();
+    private final AtomicLong young = new AtomicLong();
+    private final List<Boolean> changes = new ArrayList<>();
+    private final HeapGrowth growth =
+            new HeapGrowth(
+                    markings::get, young::get, () -> 5 * HeapGrowth.BYTES_PER_SECOND, changes::add);
+
     @Test
     void growthIsAllowedAfterAMarkingForATimeInProportionToTheHeap() {
-        var markings = new AtomicLong();
-        List<Boolean> changes = new ArrayList<>();
-        var growth =
-                new HeapGrowth(markings::get, () -> 5 * HeapGrowth.BYTES_PER_SECOND, changes::add);
-
         growth.observe(1000);
         assertThat(changes).containsExactly(false);
 
@@ -27,11 +29,27 @@ class HeapGrowthTest {
         growth.observe(2000);
         markings.incrementAndGet();
         growth.observe(6000);
+        young.addAndGet(100);
         growth.observe(10_999);
         assertThat(changes).containsExactly(false, true);
 
         growth.observe(11_000);
         assertThat(changes).containsExactly(false, true, false);
+    }
+
+    @Test
+    void underALightLoadItIsAllowedUntilEnoughYoungCollectionsHavePassed() {
+        young.set(100);
+        markings.incrementAndGet();
+        growth.observe(1000);
+
+        young.addAndGet(HeapGrowth.YOUNG_COLLECTIONS - 1);
+        growth.observe(600_000);
+        assertThat(changes).isEmpty();
+
+        young.incrementAndGet();
+        growth.observe(601_000);
+        assertThat(changes).containsExactly(false);
     }
 
     @Test
@@ -48,11 +66,11 @@ class HeapGrowthTest {
                                 Marked.class.getName())
                         .start();
 
-        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEqualTo("0 37 0");
+        assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEqualTo("0 37");
         assertThat(process.waitFor()).isZero();
     }
 
-    /// Prints the option before a marking, just after it, and much later.
+    /// Prints the option before and after a marking.
     public static final class Marked {
         private Marked() {}
 
@@ -60,8 +78,7 @@ class HeapGrowthTest {
             HeapGrowth growth = HeapGrowth.ofProcess();
             String before = optionAt(growth, 1);
             System.gc();
-            System.out.print(
-                    String.join(" ", before, optionAt(growth, 2), optionAt(growth, 1L << 40)));
+            System.out.print(before + " " + optionAt(growth, 2));
         }
 
         private static String optionAt(HeapGrowth growth, long millis) {
