@@ -18,7 +18,7 @@ final class HeapGrowth {
     static final String MIN_FREE = "MinHeapFreeRatio";
 
     /// Markings are too frequent if they come sooner than a second for so much heap. A processor
-    /// marks about thirty times as fast.
+    /// marks over ten times as fast.
     static final long BYTES_PER_SECOND = 40L << 20;
 
     /// They are also too frequent after fewer young collections. That is so under a light load if

@@ -67,9 +67,13 @@ final class StreamControl extends Http2FrameListenerDecorator {
 
             @Override
             public void cutOff() {
-                if (channel != null && !request.log().isComplete()) {
-                    closeBelowTls(channel);
-                }
+                Runnable close =
+                        () -> {
+                            if (channel != null && !request.log().isComplete()) {
+                                closeBelowTls(channel);
+                            }
+                        };
+                request.eventLoop().withoutContext().execute(close);
             }
         };
     }
