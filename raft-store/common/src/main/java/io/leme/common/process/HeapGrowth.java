@@ -8,21 +8,21 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/// Lets a marking of G1 grow the heap only if it soon follows another one.
+/// Lets G1 grow the heap only while its concurrent marking cycles are frequent.
 ///
-/// G1 marks when the old generation fills a fixed part of the heap, and then applies
-/// `MinHeapFreeRatio` to that generation with all its garbage. With the option, each marking would
-/// therefore grow the heap, up to its limit, however little is alive. Without it, a heap that live
-/// objects have filled would be marked without end.
+/// G1 starts a cycle when the old generation fills a fixed share of the heap. It then grows the
+/// heap to satisfy `MinHeapFreeRatio`, and counts garbage as used. If that option were always on,
+/// every cycle would grow the heap. If it were always off, a heap full of live objects would be
+/// marked continuously.
 final class HeapGrowth {
     static final String MIN_FREE = "MinHeapFreeRatio";
 
-    /// Markings are too frequent if they come sooner than a second for so much heap. A processor
-    /// marks over ten times as fast.
+    /// Cycles count as frequent if they are less than one second apart per this many bytes of heap.
+    /// Rarer ones are cheap, because a processor marks over ten times as fast.
     static final long BYTES_PER_SECOND = 40L << 20;
 
-    /// They are also too frequent after fewer young collections. That is so under a light load if
-    /// live objects alone reach the threshold.
+    /// Cycles also count as frequent if fewer than this many young collections lie between them.
+    /// That happens under a light load, when live objects alone reach G1's threshold.
     static final int YOUNG_COLLECTIONS = 8;
 
     private final LongSupplier markings;
@@ -46,7 +46,7 @@ final class HeapGrowth {
         this.allowGrowth = allowGrowth;
     }
 
-    /// Returns one that does nothing unless the JVM uses G1.
+    /// The result does nothing unless the JVM uses G1.
     static HeapGrowth ofProcess() {
         Map<String, GarbageCollectorMXBean> collectors =
                 ManagementFactory.getGarbageCollectorMXBeans().stream()

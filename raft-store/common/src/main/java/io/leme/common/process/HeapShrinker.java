@@ -21,7 +21,8 @@ final class HeapShrinker {
 
     private static final long WORTHWHILE_BYTES = 48L << 20;
 
-    /// With G1, each quiet period lowers the expected size of the heap to at most this part.
+    /// With G1, each quiet period multiplies the heap's expected size by at most this factor, so
+    /// that an idle heap is collected again after some minutes.
     private static final double DECAY = 0.99;
 
     private final double quietLoad;

@@ -70,7 +70,7 @@ class HeapGrowthTest {
         assertThat(process.waitFor()).isZero();
     }
 
-    /// Prints the option before and after a marking.
+    /// Prints `MinHeapFreeRatio` before and after a marking cycle.
     public static final class Marked {
         private Marked() {}
 

@@ -14,9 +14,9 @@ import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AttributeKey;
 import java.util.concurrent.TimeUnit;
 
-/// Does two things to the streams of an HTTP/2 connection that Armeria has no API for: widens a
-/// window, and resets a stream whose response is queued. Armeria does not expose a request's stream
-/// ID, so this listener records the ID of the last headers that it has forwarded.
+/// Widens the window of an HTTP/2 stream, and resets a stream whose response is still queued,
+/// because Armeria can do neither. Armeria does not expose a request's stream ID, so this listener
+/// records the ID of the last headers that it has forwarded.
 ///
 /// Threads: the event loop of one connection. Any thread may use a [Handle].
 final class StreamControl extends Http2FrameListenerDecorator {
@@ -92,9 +92,9 @@ final class StreamControl extends Http2FrameListenerDecorator {
         };
     }
 
-    /// If the client does not read its socket, the reset can't be sent, and the connection is
-    /// closed. Armeria follows any write that fails with a GOAWAY, which lets the other streams go
-    /// on.
+    /// Resets the stream. Closes the connection if the reset can't be sent, because the client does
+    /// not read its socket. Armeria also sends GOAWAY when a queued write fails; the other streams
+    /// go on.
     private void reset(int id) {
         if (armeria.connection().stream(id) == null) {
             return;
@@ -118,7 +118,7 @@ final class StreamControl extends Http2FrameListenerDecorator {
                         .schedule(closeUnlessReset, RESET_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// An orderly end of TLS would queue behind what the client does not read.
+    /// Skips TLS's `close_notify`, because it would queue behind the unread data.
     private static void closeBelowTls(Channel channel) {
         ChannelHandlerContext first = channel.pipeline().firstContext();
         if (first != null) {
