@@ -1,6 +1,5 @@
 package io.leme.common.process;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
@@ -15,8 +14,6 @@ import java.util.stream.Collectors;
 /// every cycle would grow the heap. If it were always off, a heap full of live objects would be
 /// marked continuously.
 final class HeapGrowth {
-    static final String MIN_FREE = "MinHeapFreeRatio";
-
     /// Cycles count as frequent if they are less than one second apart per this many bytes of heap.
     /// Rarer ones are cheap, because a processor marks over ten times as fast.
     static final long BYTES_PER_SECOND = 40L << 20;
@@ -47,7 +44,7 @@ final class HeapGrowth {
     }
 
     /// The result does nothing unless the JVM uses G1.
-    static HeapGrowth ofProcess() {
+    static HeapGrowth ofProcess(FreeHeap freeHeap) {
         Map<String, GarbageCollectorMXBean> collectors =
                 ManagementFactory.getGarbageCollectorMXBeans().stream()
                         .collect(Collectors.toMap(GarbageCollectorMXBean::getName, each -> each));
@@ -56,13 +53,11 @@ final class HeapGrowth {
         if (marking == null || young == null) {
             return new HeapGrowth(() -> 0, () -> 0, () -> 0, _ -> {});
         }
-        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String minFree = jvm.getVMOption(MIN_FREE).getValue();
         return new HeapGrowth(
                 marking::getCollectionCount,
                 young::getCollectionCount,
                 Runtime.getRuntime()::totalMemory,
-                allow -> jvm.setVMOption(MIN_FREE, allow ? minFree : "0"));
+                freeHeap::allowGrowth);
     }
 
     /// Called regularly, with the time since the start.

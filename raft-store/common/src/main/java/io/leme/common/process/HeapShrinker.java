@@ -12,7 +12,6 @@ import java.util.function.LongSupplier;
 /// asked again once its old generation has fallen, and every few minutes, because objects may have
 /// died since.
 final class HeapShrinker {
-    private static final String MAX_FREE = "MaxHeapFreeRatio";
     private static final long QUIET_MILLIS = 15_000;
 
     /// The collection is postponed while the latest load is above this part of the quiet load,
@@ -39,9 +38,11 @@ final class HeapShrinker {
     private long lastProcessorMillis;
 
     /// @param quietLoad the part of one processor below which the process is quiet
+    /// @param firstBytes the size of the heap at the start of the process
     /// @param markedBytes what is used of the old generation; 0 if collecting it pauses the process
     HeapShrinker(
             double quietLoad,
+            long firstBytes,
             LongSupplier committedBytes,
             LongSupplier markedBytes,
             Runnable shrink) {
@@ -49,16 +50,17 @@ final class HeapShrinker {
         this.committedBytes = committedBytes;
         this.markedBytes = markedBytes;
         this.shrink = shrink;
-        this.firstBytes = committedBytes.getAsLong();
+        this.firstBytes = firstBytes;
         this.restingBytes = firstBytes;
     }
 
-    static HeapShrinker ofProcess(double quietLoad) {
+    static HeapShrinker ofProcess(double quietLoad, long firstBytes, FreeHeap freeHeap) {
         return new HeapShrinker(
                 quietLoad,
+                firstBytes,
                 Runtime.getRuntime()::totalMemory,
                 HeapShrinker::oldBytesOfG1,
-                HeapShrinker::collect);
+                freeHeap::shrink);
     }
 
     private static long oldBytesOfG1() {
@@ -70,19 +72,6 @@ final class HeapShrinker {
                 .filter(pool -> pool.getName().equals("G1 Old Gen"))
                 .mapToLong(pool -> pool.getUsage().getUsed())
                 .sum();
-    }
-
-    /// Leaves at most 30 % of the old generation free. The JVM refuses a minimum above the maximum,
-    /// hence the order.
-    private static void collect() {
-        var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-        String min = jvm.getVMOption(HeapGrowth.MIN_FREE).getValue();
-        String max = jvm.getVMOption(MAX_FREE).getValue();
-        jvm.setVMOption(HeapGrowth.MIN_FREE, "0");
-        jvm.setVMOption(MAX_FREE, "30");
-        System.gc();
-        jvm.setVMOption(MAX_FREE, max);
-        jvm.setVMOption(HeapGrowth.MIN_FREE, min);
     }
 
     /// Takes the processor time of the process so far.

@@ -47,11 +47,11 @@ public final class MemoryWatchdog {
     private final byte[] uncaught = line("uncaught OutOfMemoryError in a thread");
 
     private final AtomicBoolean logged = new AtomicBoolean();
-    private final HeapShrinker shrinker;
 
-    private MemoryWatchdog(double quietLoad) {
-        shrinker = HeapShrinker.ofProcess(quietLoad);
-    }
+    /// The heap that the process began with.
+    private final long firstBytes = Runtime.getRuntime().totalMemory();
+
+    private MemoryWatchdog() {}
 
     /// Has to be called once, by the main class of a gateway.
     public static void start() {
@@ -64,16 +64,16 @@ public final class MemoryWatchdog {
     }
 
     private static void start(double quietLoad, long minGarbageBytes) {
-        var watchdog = new MemoryWatchdog(quietLoad);
+        var watchdog = new MemoryWatchdog();
         Thread.setDefaultUncaughtExceptionHandler(watchdog::threadDied);
         var _ =
                 Thread.ofPlatform()
                         .daemon()
                         .name("memory-watchdog")
-                        .start(() -> watchdog.watch(minGarbageBytes));
+                        .start(() -> watchdog.watch(quietLoad, minGarbageBytes));
     }
 
-    private void watch(long minGarbageBytes) {
+    private void watch(double quietLoad, long minGarbageBytes) {
         // The management classes are loaded later, so that they don't delay the start.
         LockSupport.parkNanos(2 * TICK_NANOS);
         watchLog();
@@ -81,7 +81,9 @@ public final class MemoryWatchdog {
         GarbageCollectorMXBean full = fullCollector();
         var detector = new ThrashingDetector();
         OldGarbageLimit garbage = OldGarbageLimit.ofProcess(minGarbageBytes);
-        HeapGrowth growth = HeapGrowth.ofProcess();
+        var freeHeap = new FreeHeap();
+        HeapGrowth growth = HeapGrowth.ofProcess(freeHeap);
+        HeapShrinker shrinker = HeapShrinker.ofProcess(quietLoad, firstBytes, freeHeap);
         long origin =
                 System.nanoTime()
                         - TimeUnit.MILLISECONDS.toNanos(

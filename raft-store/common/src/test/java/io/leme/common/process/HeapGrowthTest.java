@@ -75,7 +75,7 @@ class HeapGrowthTest {
         private Marked() {}
 
         public static void main(String[] arguments) {
-            HeapGrowth growth = HeapGrowth.ofProcess();
+            HeapGrowth growth = HeapGrowth.ofProcess(new FreeHeap());
             String before = optionAt(growth, 1);
             System.gc();
             System.out.print(before + " " + optionAt(growth, 2));
@@ -84,7 +84,7 @@ class HeapGrowthTest {
         private static String optionAt(HeapGrowth growth, long millis) {
             growth.observe(millis);
             return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-                    .getVMOption(HeapGrowth.MIN_FREE)
+                    .getVMOption(FreeHeap.MIN_FREE)
                     .getValue();
         }
     }

@@ -15,6 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class MemoryWatchdogTest {
+    private static final long FIRST_BYTES = 80 << 20;
+
     @ParameterizedTest
     @CsvSource({
         "1000, 950, 4, true",
@@ -46,9 +48,11 @@ class MemoryWatchdogTest {
 
     @Test
     void theHeapShrinksOnceWhenTheLoadHasEnded() {
-        var committed = new AtomicLong(80 << 20);
+        var committed = new AtomicLong(FIRST_BYTES);
         var collections = new AtomicInteger();
-        var shrinker = new HeapShrinker(0.2, committed::get, () -> 0, collections::incrementAndGet);
+        var shrinker =
+                new HeapShrinker(
+                        0.2, FIRST_BYTES, committed::get, () -> 0, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 100)
@@ -62,11 +66,12 @@ class MemoryWatchdogTest {
     @CsvSource({"800, 0, 1", "800, 500, 11", "120, 50, 0"})
     void inAnIdleHourALargeHeapIsCollectedAgainOnlyIfThatNeedsNoPause(
             long megabytes, long markedMegabytes, int expected) {
-        var committed = new AtomicLong(80 << 20);
+        var committed = new AtomicLong(FIRST_BYTES);
         var collections = new AtomicInteger();
         var shrinker =
                 new HeapShrinker(
                         0.2,
+                        FIRST_BYTES,
                         committed::get,
                         () -> markedMegabytes << 20,
                         collections::incrementAndGet);
@@ -79,11 +84,16 @@ class MemoryWatchdogTest {
 
     @Test
     void theHeapIsCollectedOnceMoreWhenTheOldGenerationHasFallen() {
-        var committed = new AtomicLong(80 << 20);
+        var committed = new AtomicLong(FIRST_BYTES);
         var marked = new AtomicLong(200 << 20);
         var collections = new AtomicInteger();
         var shrinker =
-                new HeapShrinker(0.2, committed::get, marked::get, collections::incrementAndGet);
+                new HeapShrinker(
+                        0.2,
+                        FIRST_BYTES,
+                        committed::get,
+                        marked::get,
+                        collections::incrementAndGet);
         committed.set(300 << 20);
 
         LongStream.rangeClosed(1, 60).forEach(second -> shrinker.observe(second * 1000, 0));
@@ -96,10 +106,11 @@ class MemoryWatchdogTest {
 
     @Test
     void periodicWorkOfAnIdleProcessDoesNotKeepItsHeapFromShrinking() {
-        var committed = new AtomicLong(80 << 20);
+        var committed = new AtomicLong(FIRST_BYTES);
         var collections = new AtomicInteger();
         var shrinker =
-                new HeapShrinker(0.04, committed::get, () -> 0, collections::incrementAndGet);
+                new HeapShrinker(
+                        0.04, FIRST_BYTES, committed::get, () -> 0, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 30)
@@ -110,10 +121,11 @@ class MemoryWatchdogTest {
 
     @Test
     void theHeapDoesNotShrinkWhenALightLoadFollowsAPause() {
-        var committed = new AtomicLong(80 << 20);
+        var committed = new AtomicLong(FIRST_BYTES);
         var collections = new AtomicInteger();
         var shrinker =
-                new HeapShrinker(0.04, committed::get, () -> 0, collections::incrementAndGet);
+                new HeapShrinker(
+                        0.04, FIRST_BYTES, committed::get, () -> 0, collections::incrementAndGet);
         committed.set(800 << 20);
 
         LongStream.rangeClosed(1, 30)
