@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -18,17 +17,14 @@ class FreeHeapTest {
     void aShrunkHeapKeepsItsMinimumFreeEvenWhileGrowthIsOff(int minimum, int expectedFree)
             throws Exception {
         Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildJvm.of(
+                                Shrunk.class,
                                 "-XX:+UseG1GC",
                                 "-XX:InitialHeapSize=512m",
                                 "-XX:MinHeapSize=8m",
                                 "-XX:MaxHeapSize=512m",
                                 "-XX:MinHeapFreeRatio=" + minimum,
-                                "-XX:MaxHeapFreeRatio=100",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Shrunk.class.getName())
+                                "-XX:MaxHeapFreeRatio=100")
                         .start();
 
         String free = new String(process.getInputStream().readAllBytes(), UTF_8);

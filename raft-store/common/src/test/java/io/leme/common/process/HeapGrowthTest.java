@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,14 +55,11 @@ class HeapGrowthTest {
     @Tag("process")
     void aJvmWithG1GetsItsOwnOptionBackAfterAMarking() throws Exception {
         Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildJvm.of(
+                                Marked.class,
                                 "-XX:+UseG1GC",
                                 "-XX:+ExplicitGCInvokesConcurrent",
-                                "-XX:MinHeapFreeRatio=37",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Marked.class.getName())
+                                "-XX:MinHeapFreeRatio=37")
                         .start();
 
         assertThat(new String(process.getInputStream().readAllBytes(), UTF_8)).isEqualTo("0 37");

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.leme.common.process.MemoryWatchdog.ThrashingDetector;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
@@ -138,13 +137,10 @@ class MemoryWatchdogTest {
     @Tag("process")
     void aThreadWithoutDirectMemoryEndsTheProcess() throws Exception {
         Process process =
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                ChildJvm.of(
+                                Exhausted.class,
                                 "-XX:MaxDirectMemorySize=1m",
-                                "-XX:TieredStopAtLevel=1",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                Exhausted.class.getName())
+                                "-XX:TieredStopAtLevel=1")
                         .redirectErrorStream(true)
                         .start();
 
