@@ -37,10 +37,10 @@ public record StageRunner(Duration warmUp, Duration duration, Path data, Path lo
     private static final int ITERATIONS = 10;
     private static final double CONFIDENCE = 0.999;
 
-    /// The machines of `leme up` get this many times the warm-up, because they compile for minutes.
+    /// Multiplies the warm-up for `leme up`, because its JIT compilers work for minutes.
     private static final int MACHINES_WARM_UP = 25;
 
-    /// They are measured this many times as long, because RocksDB flushes in bursts.
+    /// Multiplies the measuring time for `leme up`, because RocksDB flushes in bursts.
     private static final int MACHINES_DURATION = 6;
 
     private static final Pattern COLLECTOR =

@@ -3,8 +3,8 @@ package io.leme.common.process;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 
-/// Changes the two options by which the JVM sizes its heap after it has collected the old
-/// generation. Not thread-safe.
+/// Sets `MinHeapFreeRatio` and `MaxHeapFreeRatio` at run time. The JVM uses them to resize the heap
+/// after it has collected the old generation. Not thread-safe.
 final class FreeHeap {
     static final String MIN_FREE = "MinHeapFreeRatio";
     private static final String MAX_FREE = "MaxHeapFreeRatio";
@@ -15,16 +15,17 @@ final class FreeHeap {
     private final int minPercent = percent(MIN_FREE);
     private final int maxPercent = percent(MAX_FREE);
 
-    /// Switches the minimum of free heap that the process was started with on or off.
+    /// Sets `MinHeapFreeRatio` to its value at startup, or to 0 so that G1 does not grow the heap.
     void allowGrowth(boolean allowed) {
         set(MIN_FREE, allowed ? minPercent : 0);
     }
 
-    /// Collects the heap and returns most of what is free to the operating system. The minimum
-    /// stays free, because G1 would begin to mark a fuller heap at the first load.
+    /// Runs a collection and returns free heap to the operating system. Keeps at least the startup
+    /// value of `MinHeapFreeRatio` free, because G1 would mark a fuller heap as soon as load
+    /// returns.
     void shrink() {
         int current = percent(MIN_FREE);
-        // The JVM refuses a minimum above the maximum, hence the order.
+        // The order matters, because the JVM refuses a minimum above the maximum.
         set(MIN_FREE, 0);
         set(MAX_FREE, Math.max(PERCENT_AFTER_SHRINKING, minPercent));
         System.gc();

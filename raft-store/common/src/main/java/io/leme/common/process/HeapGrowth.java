@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 /// every cycle would grow the heap. If it were always off, a heap full of live objects would be
 /// marked continuously.
 final class HeapGrowth {
-    /// Cycles count as frequent if they are less than one second apart per this many bytes of heap.
-    /// Rarer ones are cheap, because a processor marks over ten times as fast.
+    /// Cycles count as frequent if G1 marks more than this many bytes of heap per second. Rarer
+    /// ones are cheap, because a processor marks over ten times as fast.
     static final long BYTES_PER_SECOND = 40L << 20;
 
     /// Cycles also count as frequent if fewer than this many young collections lie between them.

@@ -48,7 +48,7 @@ public final class MemoryWatchdog {
 
     private final AtomicBoolean logged = new AtomicBoolean();
 
-    /// The heap that the process began with.
+    /// The size of the heap at startup.
     private final long firstBytes = Runtime.getRuntime().totalMemory();
 
     private MemoryWatchdog() {}

@@ -32,7 +32,7 @@ class FreeHeapTest {
         assertThat(Integer.parseInt(free)).isCloseTo(expectedFree, within(5));
     }
 
-    /// Prints the percentage of the heap that is free after it has shrunk around 100 MB.
+    /// Keeps 100 MB alive, shrinks the heap, and prints the percentage that is free.
     public static final class Shrunk {
         private static final List<byte[]> LIVE = new ArrayList<>();
 
